@@ -66,6 +66,7 @@ final class NewSetRestore {
       } else {
         summary = restored.summary(watch.untilHealthy(timeout, members::isBusy));
       }
+      restored.faultTolerance(watch.observer()).forEach(streams::println);
       arguments.permanent().finish(restored, streams);
       List<String> commands =
           LeakedCredentials.in(restored.state())

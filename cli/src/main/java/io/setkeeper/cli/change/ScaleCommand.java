@@ -67,6 +67,7 @@ public final class ScaleCommand implements Callable<Integer> {
                 () -> List.of(scaling.scaled())));
     scaling.deletedRollbackFiles(opened.runtime()).forEach(streams.err()::println);
     scaling.forecast(opened.runtime(), Instant.now()).ifPresent(streams.err()::println);
+    scaling.faultTolerance(opened.runtime(), Instant.now()).ifPresent(streams.err()::println);
     if (isDryRun) {
       streams.println(ref + " scaled (dry run)");
       scaling.warnings().forEach(streams.err()::println);

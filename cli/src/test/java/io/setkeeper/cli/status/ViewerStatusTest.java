@@ -110,11 +110,15 @@ class ViewerStatusTest {
     return Objects.requireNonNull(reports.get(pod));
   }
 
-  private String status(int exitCode, String arguments) {
+  private void publishReports() {
     reports.forEach(
         (pod, report) ->
             Json.with(api.objects().get(PODS + pod), "metadata", "annotations")
                 .put(Annotations.MEMBER_REPORT, report.toString()));
+  }
+
+  private String status(int exitCode, String arguments) {
+    publishReports();
     api.with("GET /apis/apps/v1/statefulsets", "{\"items\": " + api.objects().list(SETS) + "}");
     StringWriter text = new StringWriter();
     PrintWriter out = new PrintWriter(text, true);
@@ -338,6 +342,46 @@ class ViewerStatusTest {
         .put("message", new SeedReport(phase, "the detail").line());
 
     assertThat(status(1, "db").contains("the detail")).isEqualTo(isShown);
+  }
+
+  @Test
+  void aScaleDownNamesTheNodeThatIsLeftWithAMajority() {
+    ObjectNode set = api.objects().get(SETS + "/db");
+    set.withObject("/spec").put("replicas", 5);
+    List<String> nodes = List.of("a", "b", "b");
+    for (int i = 0; i < nodes.size(); i++) {
+      api.objects().get(PODS + "db-" + i).withObject("/spec").put("nodeName", nodes.get(i));
+    }
+    publishReports();
+
+    assertThat(scale(3))
+        .contains(
+            "The node b has 2 of 3 votes (db-1, db-2): its loss stops all writes",
+            "setkeeper spread statefulset/db -n shop");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0, no member runs",
+    "2, the set has two voters",
+    "4, the set has 3 voters and tolerates the failure of 1 member. Whether it survives",
+    "6, the set has 5 voters and tolerates the failure of 2 members. Whether it survives"
+  })
+  void withoutPermissionForPodsScalingCountsTheVotersOfTheStatefulSet(int replicas, String note) {
+    api.forbidding("list pods");
+
+    assertThat(scale(replicas)).contains("Note: afterwards, " + note);
+  }
+
+  private String scale(int replicas) {
+    StringWriter err = new StringWriter();
+    String[] words = {
+      "scale", "statefulset/db", "--replicas=" + replicas, "--dry-run", "--kubeconfig=" + kubeconfig
+    };
+    assertThat(Main.run(words, new PrintWriter(new StringWriter()), new PrintWriter(err, true)))
+        .as(err.toString())
+        .isZero();
+    return err.toString();
   }
 
   @Test

@@ -55,6 +55,12 @@ public record Plan(
         blocked);
   }
 
+  /** The same plan with more notes. */
+  public Plan noting(List<StepReason> more) {
+    List<StepReason> all = Stream.concat(notes.stream(), more.stream()).toList();
+    return new Plan(state, steps, obstacles, all, closing, blocked);
+  }
+
   public static Plan of(StepResult.Blocked blocked) {
     return new Plan(List.of(), List.of(), List.of(), List.of(), List.of(), Optional.of(blocked));
   }

@@ -9,18 +9,27 @@ import io.setkeeper.core.quorum.MemberPods;
 import io.setkeeper.core.quorum.Quorum;
 import io.setkeeper.core.quorum.SinglePoint;
 import io.setkeeper.core.reconcile.DesiredMembers;
+import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Member;
+import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.PersistedState;
 import io.setkeeper.core.state.Plural;
+import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
+import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.status.SetReports;
 import io.setkeeper.status.risk.Risks;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntPredicate;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What an operation says about a set's {@link FaultTolerance}, before it begins and when it ends.
@@ -35,6 +44,26 @@ public record ToleranceNotes(String name, Snapshot snapshot, boolean isSandbox) 
     return new ToleranceNotes(set.name(), set.withZones(), isSandbox);
   }
 
+  /** For a StatefulSet of which only the manifest is known. One pod stands for all. */
+  public static ToleranceNotes declared(ObjectNode statefulSet, boolean isSandbox) {
+    StatefulSetObject set = new StatefulSetObject(statefulSet);
+    String first = set.name() + "-" + set.firstOrdinal();
+    HostPort host = new HostPort(first + "." + set.name(), HostPort.DEFAULT_PORT);
+    Pod pod =
+        new Pod(
+            first,
+            set.firstOrdinal(),
+            "",
+            host,
+            Optional.empty(),
+            false,
+            Optional.empty(),
+            Optional.empty());
+    Snapshot withoutPods = SetReports.snapshot(statefulSet, List.of(), Instant.EPOCH);
+    return new ToleranceNotes(
+        set.name(), withoutPods.withPods(List.of(pod)).seenFrom(first), isSandbox);
+  }
+
   /** The note of an operation that changes no vote and moves no pod. */
   public static StepReason unchanged() {
     return ToleranceReason.UNCHANGED.with();
@@ -45,6 +74,48 @@ public record ToleranceNotes(String name, Snapshot snapshot, boolean isSandbox) 
     List<StepReason> lines = new ArrayList<>(summary);
     newest().ifPresent(in -> lines.add(ToleranceReason.NOW.with(lasting(in.config()))));
     return List.copyOf(lines);
+  }
+
+  /** What holds once the members follow the StatefulSet; empty if no member is known. */
+  public Optional<StepReason> whenConverged() {
+    return snapshot.statefulSet() instanceof StatefulSetView.Known set
+        ? newest()
+            .map(in -> DesiredMembers.config(snapshot, set, in))
+            .map(it -> ToleranceReason.AFTERWARDS.with(lasting(it)))
+        : Optional.empty();
+  }
+
+  /** What holds once the pods have all votes, whoever has them now. */
+  public List<StepReason> whenPodsVote() {
+    return ofPods().map(it -> ToleranceReason.AFTERWARDS.with(lasting(it))).stream().toList();
+  }
+
+  /** The same for a new set, whose pods the scheduler has yet to place. */
+  public List<StepReason> whenRestored() {
+    return ofPods().map(it -> ToleranceReason.RESTORED.with(members(it))).stream().toList();
+  }
+
+  /** The config that the sidecars' rules lead to in a new set that has only these pods. */
+  private Optional<ReplicaSetConfig> ofPods() {
+    if (!(snapshot.statefulSet() instanceof StatefulSetView.Known set)) {
+      return Optional.empty();
+    }
+    ReplicaSetConfig empty = ReplicaSetConfig.initial(name, List.of());
+    Mongod.InSet primary =
+        new Mongod.InSet(
+            -1,
+            MemberState.PRIMARY,
+            true,
+            0,
+            empty,
+            true,
+            List.of(),
+            Mongod.InSet.DEFAULT_HEARTBEAT_INTERVAL,
+            true);
+    Snapshot alone =
+        snapshot.withRecord(new PersistedState.Unknown("it is ignored")).withMongods(Map.of());
+    return Optional.of(DesiredMembers.config(alone, set, primary))
+        .filter(it -> !it.voters().isEmpty());
   }
 
   /**
@@ -152,16 +223,24 @@ public record ToleranceNotes(String name, Snapshot snapshot, boolean isSandbox) 
     };
   }
 
-  /** The voters of a config that are members already, and are not healthy. */
+  /** The voters of a config that are members already, and are not healthy or lose their pods. */
   private List<String> unavailable(ReplicaSetConfig config) {
     return newest().stream()
         .flatMap(
             in ->
                 config.voters().stream()
                     .flatMap(it -> in.config().member(it.host()).stream())
-                    .filter(it -> !Quorum.isHealthy(it, in) && !Quorum.isRunningArbiter(it, in)))
+                    .filter(it -> !isAvailable(it, in)))
         .map(this::name)
         .toList();
+  }
+
+  /** With the annotation for the size, a member stays although its pod is scaled away. */
+  private boolean isAvailable(Member member, Mongod.InSet in) {
+    return (Quorum.isHealthy(member, in) || Quorum.isRunningArbiter(member, in))
+        && !(snapshot.statefulSet() instanceof StatefulSetView.Known set
+            && MemberNames.ordinal(snapshot, set, member.host()).orElse(-1)
+                >= set.firstOrdinal() + set.replicas());
   }
 
   /** No placement helps a set that can't lose a member. */

@@ -168,6 +168,47 @@ class ToleranceNotesTest {
             ToleranceReason.UNTIL_SYNCED.with("db-2", ToleranceReason.TWO_VOTERS.with()));
   }
 
+  @Test
+  void severalReplacementsNameTheWorstOfThem() {
+    voters("a", "b", "c");
+    nonVoter("a");
+
+    assertThat(text(notes().whileReplacing(List.of(0, 1, 2), _ -> false)))
+        .startsWith("while a member gets its data, the set " + THREE)
+        .contains("The node a has 2 of 3 votes (db-0, db-3)");
+  }
+
+  @Test
+  void podsThatGetTheVotesAreJudgedByTheirOwnNodes() {
+    nonVoter("a");
+    nonVoter("a");
+    nonVoter("b");
+    members.add(Member.voter(3, HostPort.parse("old.example.com:27017")));
+
+    assertThat(text(notes().whenPodsVote()))
+        .contains(THREE, "The node a has 2 of 3 votes (db-0, db-1)");
+  }
+
+  @Test
+  void aManifestCountsNoDelayedMemberAsAVoter() {
+    FakeSet set = new FakeSet(fixture, "db", 3);
+    set.annotations().put("setkeeper.io/member-2", "{\"hidden\": true, \"delay\": 3600}");
+
+    assertThat(text(ToleranceNotes.declared(set.statefulSet, false).whenRestored()))
+        .startsWith("the restored set has two voters");
+  }
+
+  @Test
+  void aMemberThatKeepsItsVoteWithoutAPodIsUnavailable() {
+    voters("a", "b", "c");
+    annotations.put("setkeeper.io/size", "3");
+    Snapshot now = notes().snapshot();
+    Snapshot scaled = now.withStatefulSet(((StatefulSetView.Known) now.statefulSet()).scaledTo(2));
+
+    assertThat(text(new ToleranceNotes("db", scaled, false).whenConverged().stream().toList()))
+        .endsWith("(now unavailable: db-2)");
+  }
+
   /** A place is a node, and may have a zone after a slash. */
   private void voters(String... places) {
     for (String place : places) {

@@ -2,6 +2,7 @@ package io.setkeeper.status;
 
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.keys.Labels;
+import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.ContainerVariables;
@@ -22,6 +23,7 @@ import io.setkeeper.remote.cluster.RuntimeTarget;
 import io.setkeeper.remote.cluster.SidecarSecrets;
 import io.setkeeper.status.diagnosis.Target;
 import io.setkeeper.system.Parallel;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
@@ -129,6 +131,15 @@ public record SetReports(Kube kube, RuntimeTarget runtime, MongoSet set, Instant
             it ->
                 it.details().certificate().isPresent()
                     || !mongod.orElseThrow().tlsMode().connectsWithTls());
+  }
+
+  /** The set as the reports on these pods show it. It sends no request. */
+  public static Snapshot snapshot(ObjectNode statefulSet, List<JsonNode> pods, Instant now) {
+    return new ReportedMembers(
+            new StatusReader.ApiObjects(statefulSet, pods, List.of()),
+            Optional.empty(),
+            ReportedMembers.onPods(pods, now))
+        .snapshot();
   }
 
   private Map<String, MemberReport> onPods() {

@@ -23,6 +23,8 @@ import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.SetProcedure;
 import io.setkeeper.engine.StatefulSetPatches;
 import io.setkeeper.engine.StepResult;
+import io.setkeeper.engine.ToleranceNotes;
+import io.setkeeper.engine.ToleranceReason;
 import io.setkeeper.manifests.drift.JoinObjects;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -54,6 +56,7 @@ public final class MigrateProcedure implements SetProcedure {
   private final String kubectlOptions;
   private final InstantSource clock;
   private final MigrateRequest request;
+  private final boolean isSandbox;
   private final ConnectedClientCheck clients;
   private boolean hasRequestedBackup;
   private int stepsLeft = Integer.MAX_VALUE;
@@ -63,12 +66,14 @@ public final class MigrateProcedure implements SetProcedure {
       StatefulSetPatches patches,
       String kubectlOptions,
       InstantSource clock,
-      MigrateRequest request) {
+      MigrateRequest request,
+      boolean isSandbox) {
     this.client = client;
     this.patches = patches;
     this.kubectlOptions = kubectlOptions;
     this.clock = clock;
     this.request = request;
+    this.isSandbox = isSandbox;
     this.clients = new ConnectedClientCheck(client, patches.kube());
   }
 
@@ -82,7 +87,8 @@ public final class MigrateProcedure implements SetProcedure {
               target.patches(),
               target.runtime().kubectlOptions(),
               target.clock(),
-              request);
+              request,
+              target.runtime().isLocal());
         });
   }
 
@@ -176,7 +182,18 @@ public final class MigrateProcedure implements SetProcedure {
         notes.add(MigrateReason.TAGS_MISSING.with(tags));
       }
     }
+    notes.addAll(faultTolerance(set));
     return notes;
+  }
+
+  private List<StepReason> faultTolerance(ObservedSet set) {
+    if (left(set).contains(MigrationStep.TAKE_OVER)) {
+      return ToleranceNotes.of(set, isSandbox).whenPodsVote();
+    }
+    if (left(set).contains(MigrationStep.HAND_BACK)) {
+      return List.of(ToleranceReason.IN_SOURCE.with());
+    }
+    return left(set).isEmpty() ? List.of() : List.of(ToleranceNotes.unchanged());
   }
 
   /** Two commands with opposite goals must not move the primary back and forth. */
@@ -337,7 +354,14 @@ public final class MigrateProcedure implements SetProcedure {
         .filter(it -> JoinObjects.isPolicyOf(it, set.statefulSet()));
   }
 
+  /** Pods that have left the set no longer know its config. */
   private List<StepReason> summary(ObservedSet set) {
+    return request.goal() == Migration.Goal.ABORT
+        ? outcome(set)
+        : ToleranceNotes.of(set, isSandbox).after(outcome(set));
+  }
+
+  private List<StepReason> outcome(ObservedSet set) {
     String seeds = MigrationMembers.of(set.snapshot()).seeds();
     return switch (request.goal()) {
       case NEW_MEMBERS ->

@@ -17,6 +17,7 @@ import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.SetProcedure;
 import io.setkeeper.engine.StepResult;
+import io.setkeeper.engine.ToleranceNotes;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.operations.migrate.ConnectedClientCheck;
 import io.setkeeper.operations.migrate.MigrateClient;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The procedure of {@code standby switch}, {@code standby remove} and {@code promote}. It reads
@@ -43,6 +45,11 @@ public final class StandbyProcedure implements SetProcedure {
       return List.of();
     }
 
+    /** What the change does to the fault tolerance. Most give this site the votes. */
+    default List<StepReason> faultTolerance(ToleranceNotes site) {
+      return site.whenPodsVote();
+    }
+
     /** The result, if this change has left the set without sites. */
     default Optional<StepResult> withoutSites(ObservedSet set) {
       return Optional.empty();
@@ -52,11 +59,13 @@ public final class StandbyProcedure implements SetProcedure {
   private final MigrateClient client;
   private final SiteRequests requests;
   private final Change change;
+  private final boolean isSandbox;
 
-  StandbyProcedure(MigrateClient client, SiteRequests requests, Change change) {
+  StandbyProcedure(MigrateClient client, SiteRequests requests, Change change, boolean isSandbox) {
     this.client = client;
     this.requests = requests;
     this.change = change;
+    this.isSandbox = isSandbox;
   }
 
   /** The operation that exchanges the roles of this standby and the active site. */
@@ -94,7 +103,8 @@ public final class StandbyProcedure implements SetProcedure {
                   .map(it -> StandbyReason.SHARDED.with(it)));
           MigrateClient client = new MigrateClient.Live(target.openAsUser(target.access()));
           SiteRequests requests = new SiteRequests(target.patches(), target.clock());
-          return new StandbyProcedure(client, requests, change.apply(client, requests));
+          return new StandbyProcedure(
+              client, requests, change.apply(client, requests), target.runtime().isLocal());
         });
   }
 
@@ -114,17 +124,22 @@ public final class StandbyProcedure implements SetProcedure {
     if (change.withoutSites(set).isPresent()) {
       return Plan.withoutSteps(List.of(OperationReason.NOTHING_TO_DO.with()));
     }
-    return change.plan(
-        site(set)
-            .orElseThrow(
-                () ->
-                    BlockedException.unhealthy(
-                        StandbyReason.NO_MEMBER.with(set.status().obstacle()))));
+    return change
+        .plan(
+            site(set)
+                .orElseThrow(
+                    () ->
+                        BlockedException.unhealthy(
+                            StandbyReason.NO_MEMBER.with(set.status().obstacle()))))
+        .noting(change.faultTolerance(ToleranceNotes.of(set, isSandbox)));
   }
 
   @Override
   public List<StepReason> begin(ObservedSet set) {
-    return ObservedSite.of(set).map(change::notes).orElse(List.of());
+    List<StepReason> tolerance = change.faultTolerance(ToleranceNotes.of(set, isSandbox));
+    return ObservedSite.of(set).stream()
+        .flatMap(site -> Stream.concat(change.notes(site).stream(), tolerance.stream()))
+        .toList();
   }
 
   @Override
@@ -135,8 +150,11 @@ public final class StandbyProcedure implements SetProcedure {
             .or(() -> site(set).map(change::step))
             .orElseGet(
                 () -> new StepResult.Waiting(StandbyReason.PROGRESS.with(set.status().obstacle())));
-    if (result instanceof StepResult.Done) {
+    if (result instanceof StepResult.Done(var summary)) {
       requests.withdraw();
+      return ObservedSite.isRemoved(set.snapshot())
+          ? result
+          : new StepResult.Done(ToleranceNotes.of(set, isSandbox).after(summary));
     }
     return result;
   }

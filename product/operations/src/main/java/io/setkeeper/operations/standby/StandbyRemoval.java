@@ -13,6 +13,8 @@ import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.StepResult;
+import io.setkeeper.engine.ToleranceNotes;
+import io.setkeeper.engine.ToleranceReason;
 import io.setkeeper.manifests.model.DeclaredSet;
 import java.util.List;
 import java.util.Optional;
@@ -38,6 +40,11 @@ final class StandbyRemoval implements StandbyProcedure.Change {
       throw BlockedException.unhealthy(StandbyReason.REMOVAL_NEEDS_PRIMARY.with());
     }
     return StandbyProcedure.planOf(List.of(removal(site)), List.of(), List.of());
+  }
+
+  @Override
+  public List<StepReason> faultTolerance(ToleranceNotes site) {
+    return List.of(ToleranceReason.WITHOUT_STANDBY.with());
   }
 
   private static StepReason removal(ObservedSite site) {

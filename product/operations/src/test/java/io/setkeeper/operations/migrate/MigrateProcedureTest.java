@@ -40,7 +40,9 @@ class MigrateProcedureTest {
   private Operation operation(Goal goal, boolean skipsChecks) {
     MigrateRequest request = new MigrateRequest(goal, skipsChecks, skipsChecks);
     return new Operation(
-        () -> new MigrateProcedure(set, fixture.patches(), " --context prod", this::tick, request));
+        () ->
+            new MigrateProcedure(
+                set, fixture.patches(), " --context prod", this::tick, request, true));
   }
 
   private String run(Goal goal) {
@@ -74,6 +76,15 @@ class MigrateProcedureTest {
 
     assertThat(set.annotations()).containsOnlyKeys("team");
     assertThat(api.stored()).containsExactly(JoinedSet.REF.path());
+  }
+
+  @Test
+  void eachStageSaysWhatTheSetToleratesAfterwardsAndAtItsEnd() {
+    assertThat(run(Goal.NEW_MEMBERS))
+        .containsSubsequence("AFTERWARDS{tolerance=", "ANNOUNCE", "TAKEN_OVER", "NOW{");
+    assertThat(run(Goal.BACK)).containsSubsequence("IN_SOURCE", "HANDED_BACK", "NOW{");
+    run(Goal.NEW_MEMBERS);
+    assertThat(run(Goal.FINISH)).containsSubsequence("UNCHANGED", "FINISHED", "NOW{");
   }
 
   @Test

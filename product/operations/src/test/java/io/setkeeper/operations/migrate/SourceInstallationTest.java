@@ -68,7 +68,8 @@ class SourceInstallationTest {
             fixture.patches(),
             " --context prod",
             () -> Instant.EPOCH,
-            new MigrateRequest(Goal.FINISH, false, false));
+            new MigrateRequest(Goal.FINISH, false, false),
+            true);
     StepResult.Done done = (StepResult.Done) ProcedureFixture.results(procedure).getLast();
     return done.summary().stream()
         .map(new Wording(fixture.runtime(), SET)::of)

@@ -21,6 +21,7 @@ import io.setkeeper.engine.Operation;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.ProcedureFixture;
 import io.setkeeper.engine.StepResult;
+import io.setkeeper.engine.ToleranceReason;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.template.SidecarContract;
 import io.setkeeper.mongodb.ConnectedClient;
@@ -46,7 +47,7 @@ class StandbyProcedureTest {
 
   private Operation operation(Function<SiteRequests, StandbyProcedure.Change> change) {
     SiteRequests requests = new SiteRequests(fixture.patches(), () -> now);
-    return new Operation(() -> new StandbyProcedure(site, requests, change.apply(requests)));
+    return new Operation(() -> new StandbyProcedure(site, requests, change.apply(requests), true));
   }
 
   private Operation switchOver(boolean ignoresClients) {
@@ -120,6 +121,21 @@ class StandbyProcedureTest {
     assertThat(switchOver(false).plan().notes()).contains(StandbyReason.STREAMS_CONTINUE.with());
     assertThat(run(switchOver(false)))
         .containsSubsequence("STREAMS_CONTINUE", "OPLOG_WINDOW{window=PT2H}", "step=ANNOUNCE");
+  }
+
+  @Test
+  void aSwitchAndAPromotionCountTheVotesThatThisSiteGets() {
+    var afterwards = ToleranceReason.AFTERWARDS.with(ToleranceReason.TWO_VOTERS.with());
+
+    assertThat(switchOver(false).plan().notes()).contains(afterwards);
+    site.loseOtherSite();
+    agrees = false;
+    assertThat(run(promote())).containsSubsequence(afterwards.toString(), "NOT_CONFIRMED");
+  }
+
+  @Test
+  void aRemovalSaysThatNoSiteIsLeftToTakeOver() {
+    assertThat(remove().plan().notes()).contains(ToleranceReason.WITHOUT_STANDBY.with());
   }
 
   @Test

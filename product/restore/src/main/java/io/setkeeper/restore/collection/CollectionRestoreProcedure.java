@@ -5,6 +5,7 @@ import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.Procedure;
 import io.setkeeper.engine.StepResult;
+import io.setkeeper.engine.ToleranceNotes;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.remote.cluster.Manifest;
@@ -94,7 +95,7 @@ public final class CollectionRestoreProcedure implements Procedure<Optional<Coll
   @Override
   public Plan plan(Optional<CollectionWorker> found) {
     if (found.filter(CollectionWorker::exists).isEmpty()) {
-      return planner.plan();
+      return planner.plan().noting(begin(found));
     }
     CollectionWorker worker = found.orElseThrow();
     checkResumable(worker, worker.hasStopped(worker.pod()));
@@ -102,6 +103,11 @@ public final class CollectionRestoreProcedure implements Procedure<Optional<Coll
         .after(
             List.of(
                 CollectionReason.RESUME.with(worker.ref()), CollectionReason.REMOVE_WORKER.with()));
+  }
+
+  @Override
+  public List<StepReason> begin(Optional<CollectionWorker> found) {
+    return List.of(ToleranceNotes.unchanged());
   }
 
   @Override

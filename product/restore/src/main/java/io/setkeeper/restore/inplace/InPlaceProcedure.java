@@ -11,6 +11,8 @@ import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.Procedure;
 import io.setkeeper.engine.RollbackFilesReason;
 import io.setkeeper.engine.StepResult;
+import io.setkeeper.engine.ToleranceNotes;
+import io.setkeeper.engine.ToleranceReader;
 import io.setkeeper.engine.wording.Wording;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
@@ -158,12 +160,14 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
                 InPlaceReason.PLAN_SWITCH.with(goal().word()),
                 InPlaceReason.PLAN_START.with()));
         notes.add(InPlaceReason.CHANGE_STREAMS.with());
+        notes.addAll(new ToleranceReader(deployment).whenFormed());
       }
       case AWAIT_HEALTH -> steps.add(InPlaceReason.PLAN_START.with());
       case DISCARD -> {
         SpareVolumes spare = spare(found.orElseThrow());
         steps.add(InPlaceReason.PLAN_DISCARD.with(spare.pvcs()));
         notes.addAll(spare.rollbackFiles());
+        notes.add(ToleranceNotes.unchanged());
       }
       case NONE -> {}
     }
@@ -178,6 +182,9 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
     Task task = check(found);
     hasBegun = true;
     hidesTime = found.filter(it -> InPlacePlan.hidesTime(request, it)).isPresent();
+    if (task == Task.STAGE || (task == Task.BEGIN_SWITCH && goal() == Side.PREVIOUS)) {
+      return new ToleranceReader(deployment).whenFormed();
+    }
     if (task != Task.DISCARD) {
       return List.of();
     }
@@ -433,6 +440,7 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
     servers.warning().ifPresent(lines::add);
     lines.add(what.with(words(state.target().point()), spare(state).pvcs()));
     lines.add(InPlaceReason.CHANGE_STREAMS.with());
+    lines.addAll(servers.faultTolerance());
     return lines;
   }
 

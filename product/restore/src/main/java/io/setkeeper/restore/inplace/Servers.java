@@ -6,6 +6,7 @@ import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
+import io.setkeeper.engine.ToleranceReader;
 import io.setkeeper.engine.cluster.UnmanagedParts;
 import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.mongodb.connection.MongodAccess;
@@ -50,6 +51,11 @@ final class Servers implements AutoCloseable {
       health = Optional.of(DeploymentReader.open(deployment, access));
     }
     return health.orElseThrow().read();
+  }
+
+  /** What the sets tolerate, as of the last {@link #status}; empty without one. */
+  List<StepReason> faultTolerance() {
+    return health.map(new ToleranceReader(deployment)::now).orElse(List.of());
   }
 
   /** Without a primary, another operation can't be finished, and must not prevent the restore. */

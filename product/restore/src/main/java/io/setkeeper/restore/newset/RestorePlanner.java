@@ -187,6 +187,7 @@ record RestorePlanner(
       steps.add(RestoreReason.AWAIT_ARCHIVE.with());
     }
     planObjects(parts, steps, notes);
+    notes.addAll(RestoredPart.faultTolerance(parts));
     boolean isOpenEnded =
         point.orLater() || (!choice.isArchived() && request.to() instanceof RestoreTarget.Latest);
     steps.add(

@@ -214,7 +214,9 @@ public final class RestoreProcedure implements Procedure<RestoreProcedure.Phase>
   private StepResult createObjects() {
     List<String> report = destination.create(parts);
     watch = destination.restore().map(it -> new RestoreWatch(it, false));
-    return new StepResult.Applied(RestoreReason.OBJECTS_CREATED.with(String.join("\n", report)));
+    return new StepResult.Applied(
+        RestoreReason.OBJECTS_CREATED.with(String.join("\n", report)),
+        RestoredPart.faultTolerance(parts));
   }
 
   private StepResult awaitData(RestoreWatch pods) {

@@ -3,6 +3,7 @@ package io.setkeeper.restore.newset;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.engine.StepResult;
+import io.setkeeper.engine.ToleranceReader;
 import io.setkeeper.engine.wording.Wording;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.remote.cluster.Kube;
@@ -17,6 +18,7 @@ import io.setkeeper.remote.connect.Connect;
 import io.setkeeper.remote.connect.ProxyPorts;
 import io.setkeeper.restore.common.RestoreReason;
 import io.setkeeper.restore.state.RestoreState;
+import io.setkeeper.status.DeploymentReader;
 import io.setkeeper.status.StatusReader;
 import io.setkeeper.status.StatusSnapshot;
 import java.util.ArrayList;
@@ -98,6 +100,22 @@ public final class RestoredDeployment {
         .connection(cluster)
         .map(uri -> List.of(healthy, uri))
         .orElseGet(() -> List.of(healthy, connectHint(), ClientUri.inside(cluster).orElseThrow()));
+  }
+
+  /**
+   * What the healthy sets tolerate.
+   *
+   * @param first has just read {@link #set}
+   */
+  public List<String> faultTolerance(StatusReader first) {
+    ToleranceReader tolerance = new ToleranceReader(deployment());
+    if (!isSharded()) {
+      return tolerance.now(first).stream().map(wording()::of).toList();
+    }
+    try (DeploymentReader all = DeploymentReader.open(deployment(), _ -> access)) {
+      var _ = all.read();
+      return tolerance.now(all).stream().map(wording()::of).toList();
+    }
   }
 
   private String connectHint() {

@@ -1,9 +1,13 @@
 package io.setkeeper.restore.newset;
 
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.plan.sharding.ClusterPlanReason;
+import io.setkeeper.engine.ToleranceNotes;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.restore.common.Original;
 import io.setkeeper.restore.common.RestoreRequest;
+import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -12,6 +16,20 @@ record RestoredPart(Original original, RestoreManifests manifests, RestoreReques
 
   boolean hasData() {
     return original.template().member().isPresent();
+  }
+
+  /** What the restored sets will tolerate. A read-only one is not meant to stay. */
+  static List<StepReason> faultTolerance(List<RestoredPart> parts) {
+    return parts.stream()
+        .filter(it -> it.hasData() && !it.request.readOnly())
+        .map(it -> ToleranceNotes.declared(it.manifests.statefulSet(), false))
+        .flatMap(
+            set ->
+                set.whenRestored().stream()
+                    .map(
+                        it ->
+                            parts.size() > 1 ? ClusterPlanReason.IN_PART.with(set.name(), it) : it))
+        .toList();
   }
 
   /** The objects with the changes that the user has requested. */

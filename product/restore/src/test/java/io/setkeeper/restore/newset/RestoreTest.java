@@ -7,6 +7,7 @@ import io.setkeeper.engine.Operation;
 import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.ProcedureFixture;
 import io.setkeeper.engine.StepResult;
+import io.setkeeper.engine.ToleranceReason;
 import io.setkeeper.kubernetes.AnnotationReader;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
@@ -104,7 +105,8 @@ public class RestoreTest {
         .isEqualTo(
             new StepResult.Applied(
                 RestoreReason.OBJECTS_CREATED.with(
-                    "service/mongo created\nservice/mongo-primary created\npoddisruptionbudget.policy/mongo created\nstatefulset.apps/mongo created")));
+                    "service/mongo created\nservice/mongo-primary created\npoddisruptionbudget.policy/mongo created\nstatefulset.apps/mongo created"),
+                List.of(ToleranceReason.RESTORED.with(ToleranceReason.ONE_VOTER.with()))));
     assertThat(restore.step()).isEqualTo(WAITING);
 
     var _ = api.with("GET " + NAMESPACE + "/pods/mongo-0/log", "Fetching\nRestored\n");

@@ -18,6 +18,8 @@ import io.setkeeper.engine.Procedure;
 import io.setkeeper.engine.RollbackFilesReason;
 import io.setkeeper.engine.SetClient;
 import io.setkeeper.engine.StepResult;
+import io.setkeeper.engine.ToleranceNotes;
+import io.setkeeper.engine.ToleranceReason;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.ApiException;
@@ -123,7 +125,9 @@ public final class RejoinProcedure implements Procedure<FencedSite> {
       steps.add(RejoinReason.DELETE.with(names(old)));
     }
     steps.add(RejoinReason.SYNC.with());
-    return Plan.withoutSteps(List.of()).after(steps);
+    return Plan.withoutSteps(List.of())
+        .after(steps)
+        .noting(List.of(ToleranceReason.WITH_STANDBY.with()));
   }
 
   private static void check(FencedSite site) {
@@ -145,7 +149,10 @@ public final class RejoinProcedure implements Procedure<FencedSite> {
     renewal.check(site.set(), site.mostAdvanced().orElseThrow().ordinal());
     oldUids = uids(site.diverged());
     kept = site.volumesToKeep();
-    return RollbackFilesReason.of(site.set().podObjects());
+    return Stream.concat(
+            RollbackFilesReason.of(site.set().podObjects()).stream(),
+            Stream.of(ToleranceReason.WITH_STANDBY.with()))
+        .toList();
   }
 
   /** A long oplog takes many requests, and the site need not be read between them. */
@@ -273,9 +280,12 @@ public final class RejoinProcedure implements Procedure<FencedSite> {
     }
     target.patches().annotate(set, AnnotationPatch.remove(Annotations.REJOIN));
     return new StepResult.Done(
-        Stream.concat(
-                Stream.of(RejoinReason.REJOINED.with()), kept.stream().map(RejoinReason.KEPT::with))
-            .toList());
+        ToleranceNotes.of(set, target.runtime().isLocal())
+            .after(
+                Stream.concat(
+                        Stream.of(RejoinReason.REJOINED.with()),
+                        kept.stream().map(RejoinReason.KEPT::with))
+                    .toList()));
   }
 
   private static StepResult running(List<StepReason> lines) {

@@ -18,6 +18,7 @@ import io.setkeeper.engine.RollbackFilesReason;
 import io.setkeeper.engine.SetClient;
 import io.setkeeper.engine.SetProcedure;
 import io.setkeeper.engine.StepResult;
+import io.setkeeper.engine.ToleranceNotes;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.Kind;
@@ -95,13 +96,14 @@ public final class ResizeProcedure implements SetProcedure {
     }
     Optional<InitialSync> sync = sync(set);
     return new Plan(
-        List.of(),
-        left.stream().map(it -> describe(it, volumes, sync)).map(Plan.Step::new).toList(),
-        obstacles(volumes, sync),
-        Stream.concat(
-                rollbackFiles(volumes).stream(), sync.flatMap(it -> it.seed().note()).stream())
-            .toList(),
-        List.of(VolumeReason.WHEN_STEPS_BEGIN.with()));
+            List.of(),
+            left.stream().map(it -> describe(it, volumes, sync)).map(Plan.Step::new).toList(),
+            obstacles(volumes, sync),
+            Stream.concat(
+                    rollbackFiles(volumes).stream(), sync.flatMap(it -> it.seed().note()).stream())
+                .toList(),
+            List.of(VolumeReason.WHEN_STEPS_BEGIN.with()))
+        .noting(faultTolerance(volumes));
   }
 
   @Override
@@ -113,9 +115,24 @@ public final class ResizeProcedure implements SetProcedure {
     }
     Optional<InitialSync> sync = sync(set);
     BlockedException.throwIfPresent(obstacles(volumes, sync).stream().findFirst());
-    return Stream.concat(
-            rollbackFiles(volumes).stream(), sync.stream().flatMap(InitialSync::estimate))
+    return Stream.of(
+            rollbackFiles(volumes).stream(),
+            sync.stream().flatMap(InitialSync::estimate),
+            faultTolerance(volumes).stream().filter(_ -> request.recreate()))
+        .flatMap(it -> it)
         .toList();
+  }
+
+  private List<StepReason> faultTolerance(MemberVolumes volumes) {
+    ObservedSet set = volumes.set();
+    List<ResizeStep> left = left(volumes);
+    List<Integer> replaced =
+        set.ordinals().filter(it -> left.contains(new ResizeStep.ReturnVote(it))).boxed().toList();
+    return tolerance(set).whileReplacing(replaced, it -> VoteHold.isOn(set, it));
+  }
+
+  private ToleranceNotes tolerance(ObservedSet set) {
+    return ToleranceNotes.of(set, target.runtime().isLocal());
   }
 
   private List<StepReason> rollbackFiles(MemberVolumes volumes) {
@@ -179,7 +196,9 @@ public final class ResizeProcedure implements SetProcedure {
             set,
             target.patches(),
             step -> apply(step, volumes),
-            () -> List.of(VolumeReason.RESIZED.with(volumes.wanted().asFact())));
+            () ->
+                tolerance(set)
+                    .after(List.of(VolumeReason.RESIZED.with(volumes.wanted().asFact()))));
     return switch (next) {
       case Next.Wait<ResizeStep> _ -> InitialSync.inProgress(set, now).orElse(result);
       case Next.DeletePod<ResizeStep>(String pod) ->

@@ -1,10 +1,14 @@
 package io.setkeeper.operations.storage.resize;
 
 import io.setkeeper.core.join.Situation;
+import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.SiteRole;
+import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.engine.RollbackFilesReason;
+import io.setkeeper.engine.ToleranceNotes;
+import io.setkeeper.engine.ToleranceReason;
 import io.setkeeper.engine.wording.Wording;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.ExpandedStorage;
@@ -19,7 +23,9 @@ import io.setkeeper.remote.cluster.ObjectArgument;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.remote.cluster.RuntimeTarget;
 import io.setkeeper.remote.cluster.SituationReader;
+import io.setkeeper.status.SetReports;
 import io.setkeeper.status.external.ExternalWarnings;
+import io.setkeeper.status.risk.NodeZones;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -132,6 +138,32 @@ public record Scaling(
     return Kube.ifAllowed(() -> set.pods(kube))
         .flatMap(pods -> SeedForecast.of(current, pods, added, Optional.empty(), now).note())
         .map(it -> "Note: " + new Wording(runtime, set).of(it));
+  }
+
+  /**
+   * What the set tolerates afterwards; empty for routers. No mongod is asked: the votes and nodes
+   * are those on the pods, if the user may list them, and else only the StatefulSet counts.
+   */
+  public Optional<String> faultTolerance(RuntimeTarget runtime, Instant now) {
+    return MongoSet.of(current)
+        .filter(_ -> !areRouters)
+        .flatMap(
+            set -> faultTolerance(set, runtime.isLocal(), now).map(new Wording(runtime, set)::of))
+        .map("Note: "::concat);
+  }
+
+  private Optional<StepReason> faultTolerance(MongoSet set, boolean isSandbox, Instant now) {
+    if (replicas == 0) {
+      return Optional.of(ToleranceReason.STOPPED.with());
+    }
+    if (situation.timeWithoutVotes().isPresent()) {
+      return Optional.of(ToleranceNotes.unchanged());
+    }
+    List<JsonNode> pods = Kube.ifAllowed(() -> set.pods(kube)).orElse(List.of());
+    Snapshot reported = new NodeZones(kube).addTo(SetReports.snapshot(scaled(), pods, now));
+    return new ToleranceNotes(set.name(), reported, isSandbox)
+        .whenConverged()
+        .or(() -> ToleranceNotes.declared(scaled(), isSandbox).whenPodsVote().stream().findFirst());
   }
 
   /** What the user must do so that clients reach the new pods. */
