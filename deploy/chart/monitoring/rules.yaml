@@ -255,8 +255,8 @@ groups:
         The replica set {{ $labels.namespace }}/{{ $labels.statefulset }} can't lose the {{ $labels.kind }} {{ $labels.name }}
       description: >-
         It has {{ $value }} of the votes, and without them the set can't acknowledge writes by a majority. Spread three or more
-        voters with data over three {{ $labels.kind }}s. This command says which members are there:
-        setkeeper status --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
+        voters with data over three {{ $labels.kind }}s. This command moves a vote if another one has room, or says what is missing:
+        setkeeper spread --context CONTEXT -n {{ $labels.namespace }} statefulset/{{ $labels.statefulset }}
         (docs/operate/monitoring.md, SetkeeperSinglePointOfFailure)
 
   # A node that the set can never lose has the alert above. The sidecars can't read PodDisruptionBudgets.

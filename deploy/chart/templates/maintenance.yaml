@@ -146,10 +146,6 @@ rules:
   resources: [pods]
   resourceNames: {{ slice $placeholders 0 9 | toJson }}
   verbs: [delete]
-- apiGroups: [""]
-  resources: [persistentvolumeclaims]
-  resourceNames: {{ slice $placeholders 0 2 | toJson }}
-  verbs: [delete]
 {{- end }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1

@@ -321,10 +321,6 @@ rules:
   resources: [pods]
   resourceNames: [db-spread-0, db-spread-1, db-spread-2, db-spread-3, db-spread-4, db-spread-5, db-spread-6, db-spread-7, db-spread-8]
   verbs: [delete]
-- apiGroups: [""]
-  resources: [persistentvolumeclaims]
-  resourceNames: [db-spread-0, db-spread-1]
-  verbs: [delete]
 ---
 # It grants the Role to the CronJob's ServiceAccount.
 apiVersion: rbac.authorization.k8s.io/v1

@@ -12,6 +12,7 @@ import io.setkeeper.cli.change.ReplaceCommand;
 import io.setkeeper.cli.change.ResizeCommand;
 import io.setkeeper.cli.change.ScaleCommand;
 import io.setkeeper.cli.change.ShardCommand;
+import io.setkeeper.cli.change.SpreadCommand;
 import io.setkeeper.cli.change.StandbyCommand;
 import io.setkeeper.cli.change.UpgradeCommand;
 import io.setkeeper.cli.connect.ConnectCommand;
@@ -78,6 +79,7 @@ record Setkeeper(Environment environment) implements Streams.Root {
           UpgradeCommand.class,
           ResizeCommand.class,
           ReplaceCommand.class,
+          SpreadCommand.class,
           MigrateCommand.class,
           StandbyCommand.class,
           StandbyCommand.Promote.class,

@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
     name = "maintain",
     description = {
       "Does the maintenance that is due, once, as the CronJob does: renews the certificate, expands"
-          + " volumes, and rebuilds a stale or damaged member. The annotations"
+          + " volumes, rebuilds a stale or damaged member, and spreads the voters. The annotations"
           + " maintain.setkeeper.io/* of the StatefulSet say what is allowed.",
       KubernetesPermissions.WHICH_CLUSTER
     })

@@ -80,13 +80,15 @@ public final class RunOptions {
   /** Runs an operation on a site. Its requests are withdrawn after a failure or a signal. */
   public int runOnSite(SetOption set, Function<OperationTarget, Operation> of)
       throws InterruptedException {
-    return set.withAny(
-        KubernetesPermissions.TO_CHANGE_SITES,
-        it -> dryRun ? run(it, of, ManifestSync.NONE) : runOrAbort(it, of));
+    return set.withAny(KubernetesPermissions.TO_CHANGE_SITES, it -> runOrAbort(it, of));
   }
 
-  private int runOrAbort(MongoDeployment opened, Function<OperationTarget, Operation> of)
+  /** Runs an operation, or prints its plan. A failure or a signal aborts it. */
+  public int runOrAbort(MongoDeployment opened, Function<OperationTarget, Operation> of)
       throws InterruptedException {
+    if (dryRun) {
+      return run(opened, of, ManifestSync.NONE);
+    }
     OperationRunner runner = runner(Wording.about(opened));
     try (Operation operation = of.apply(SetOption.target(opened));
         ShutdownSignal.Action _ = ShutdownSignal.then("abort", () -> runner.abort(operation))) {

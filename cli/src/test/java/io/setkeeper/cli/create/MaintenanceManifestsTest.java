@@ -120,8 +120,7 @@ class MaintenanceManifestsTest {
         .matches(it -> it.spread() && !it.rebuild());
     assertThat(allows("shop-maintain", "create", "pods", "")).isTrue();
     assertThat(allows("shop-maintain", "delete", "pods", "shop-spread-8")).isTrue();
-    assertThat(List.of("data-shop-0", "shop-spread-1"))
-        .allMatch(it -> allows("shop-maintain", "delete", "persistentvolumeclaims", it));
+    assertThat(allows("shop-maintain", "delete", "persistentvolumeclaims", "data-shop-0")).isTrue();
 
     run("modernize --in-place --auto-spread=false").succeeded();
     assertThat(allows("shop-maintain", "create", "pods", "")).isFalse();

@@ -79,6 +79,14 @@ public record ClusterWarnings(ClusterStatus status) {
             it -> (it.isQueried() ? it.version().flatMap(PatchVersion::parse) : inTag).stream());
   }
 
+  private String remedy(String exposed) {
+    return status
+        .needed()
+        .flatMap(it -> it.status().risks().spreading().stream())
+        .findFirst()
+        .orElseGet(() -> "Find the node or zone: " + status.routing().command("status", exposed));
+  }
+
   /** Its single points of failure, and a balancer that is off, each with its remedy. */
   public List<Diagnostic> risks() {
     Routing routing = status.routing();
@@ -93,7 +101,7 @@ public record ClusterWarnings(ClusterStatus status) {
       all.add(
           StatusCode.SINGLE_POINT_OF_FAILURE.warning(
               "the loss of one node or zone would stop the writes of " + String.join(", ", exposed),
-              "Find the node or zone: " + routing.command("status", exposed.getFirst())));
+              remedy(exposed.getFirst())));
     }
     // Beside sets of one member, one router is no news.
     if (routing.wantedRouters() == 1 && status.needed().allMatch(it -> it.set().replicas() > 1)) {

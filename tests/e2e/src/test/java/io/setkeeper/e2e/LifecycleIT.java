@@ -195,6 +195,9 @@ class LifecycleIT {
           assertThat(set.pods())
               .map(nodes::nodeOf)
               .containsExactlyInAnyOrderElementsOf(nodes.names());
+          assertThat(
+                  terminal.type("setkeeper spread %s -n shop --context prod".formatted(set.name())))
+              .contains("or of any node or zone");
           assertThat(new ApplicationPod(set).run("first-order", ApplicationPod.documented()))
               .containsExactly(
                   "transaction: committed in shop",

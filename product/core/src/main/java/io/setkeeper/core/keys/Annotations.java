@@ -221,6 +221,12 @@ public final class Annotations {
   /** The annotation of the StatefulSet while a member is replaced. Its ordinal follows. */
   public static final String REPLACED_MEMBER = "replace.setkeeper.io/old-uids-";
 
+  /** The annotation of the StatefulSet while {@code spread} moves a member. Its ordinal follows. */
+  public static final String MOVED_MEMBER = "status.maintain.setkeeper.io/move-";
+
+  /** On a placeholder pod: the move that it prepares. */
+  public static final String PLACEHOLDER_FOR = "spread.setkeeper.io/move";
+
   /** With an ordinal: {@code replace} has added that member to {@link #INITIAL_SYNC}. */
   public static final String TEMPORARY_INITIAL_SYNC = "replace.setkeeper.io/initial-sync-";
 

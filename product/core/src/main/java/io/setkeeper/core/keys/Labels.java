@@ -26,6 +26,12 @@ public final class Labels {
   /** On the CronJob, its pods and its permissions: the name of the set or sharded cluster. */
   public static final String MAINTENANCE_OF = "setkeeper.io/maintenance-of";
 
+  /** On the placeholder pods of {@code spread}: the name of the StatefulSet. */
+  public static final String PLACEHOLDER_OF = "spread.setkeeper.io/placeholder-of";
+
+  /** The same, only on those that look for room. */
+  public static final String TRIAL_OF = "spread.setkeeper.io/trial-of";
+
   /** The label of the objects of a restored set. */
   public static final String RESTORED_FROM = "setkeeper.io/restored-from";
 

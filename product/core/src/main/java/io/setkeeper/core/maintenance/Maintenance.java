@@ -7,14 +7,15 @@ import java.util.List;
 
 /**
  * The decision about what {@code setkeeper maintain} does now. {@link RenewalRule}, {@link
- * ExpansionRule} and {@link RebuildRule} each have their safety argument.
+ * ExpansionRule}, {@link RebuildRule} and {@link SpreadRule} each have their safety argument.
  *
  * <p>The decision depends only on the state, so a run may be missed, killed, or overlap with
  * another. The rules do not wait for each other, so one that can't succeed blocks no other. A
  * paused set is not changed.
  *
- * <p>Only a restart makes a working server unavailable. It needs a steady deployment, and such a
- * decision has at most one. The pod's preStop hook then protects the majority, as in a rollout.
+ * <p>Only a restart or a move makes a working server unavailable. Both need a steady deployment. A
+ * decision has at most one restart, and then begins no move. The pod's preStop hook then protects
+ * the majority, as in a rollout.
  */
 public final class Maintenance {
   private Maintenance() {}
@@ -33,6 +34,11 @@ public final class Maintenance {
           state.isSteady() && tasks.stream().noneMatch(MaintenanceTask.Restart.class::isInstance);
       tasks.addAll(unlessPaused(set.isPaused(), new ExpansionRule(set, now).decide(mayRestart)));
       tasks.addAll(unlessPaused(set.isPaused(), new RebuildRule(set, now).decide()));
+    }
+    boolean mayMove =
+        state.isSteady() && tasks.stream().noneMatch(MaintenanceTask.Restart.class::isInstance);
+    for (ReplicaSet set : state.sets()) {
+      tasks.addAll(unlessPaused(set.isPaused(), new SpreadRule(set).decide(mayMove)));
     }
     return List.copyOf(tasks);
   }

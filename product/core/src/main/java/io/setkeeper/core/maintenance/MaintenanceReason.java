@@ -32,7 +32,11 @@ public enum MaintenanceReason implements StepReason.Code {
   RECOVERED("pod"),
   INTERRUPTED("pod operation"),
   OPTED_OUT("pod"),
-  REBUILD_STALLED("pod");
+  REBUILD_STALLED("pod"),
+
+  SPREAD("kind name votes voters"),
+  SPREAD_DISABLED("kind name votes voters"),
+  RESUME_SPREAD("");
 
   private final String facts;
 

@@ -2,6 +2,7 @@ package io.setkeeper.core.maintenance;
 
 import io.setkeeper.core.diagnostic.DataFault;
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.quorum.SinglePoint;
 import io.setkeeper.core.vitals.DiskUse;
 import java.time.Instant;
 import java.util.List;
@@ -49,7 +50,35 @@ public record MaintenanceState(
       boolean isPaused,
       Optional<StepReason> operation,
       long bytesPerDay,
-      List<Replica> replicas) {}
+      List<Replica> replicas,
+      Crowding crowding) {
+
+    /** A set whose voters are spread. */
+    public ReplicaSet(
+        String name,
+        MaintenancePolicy policy,
+        boolean isPaused,
+        Optional<StepReason> operation,
+        long bytesPerDay,
+        List<Replica> replicas) {
+      this(
+          name,
+          policy,
+          isPaused,
+          operation,
+          bytesPerDay,
+          replicas,
+          new Crowding(Optional.empty(), false));
+    }
+  }
+
+  /**
+   * How the voters of a set are placed.
+   *
+   * @param point a node, or else a zone, whose majority another placement would remove
+   * @param isMoving whether an automatic move is unfinished
+   */
+  public record Crowding(Optional<SinglePoint> point, boolean isMoving) {}
 
   /**
    * A pod that the StatefulSet wants, and its member.

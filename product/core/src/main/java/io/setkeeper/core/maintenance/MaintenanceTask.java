@@ -27,6 +27,9 @@ public sealed interface MaintenanceTask {
   record CancelRebuild(String statefulSet, int ordinal, StepReason why)
       implements MaintenanceTask {}
 
+  /** Takes the next step that spreads the voters. */
+  record Spread(String statefulSet, StepReason why) implements MaintenanceTask {}
+
   /** Changes nothing. */
   record Report(String statefulSet, Level level, StepReason why) implements MaintenanceTask {}
 

@@ -1,6 +1,7 @@
 package io.setkeeper.core.plan;
 
 import io.setkeeper.core.keys.Annotations;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -18,11 +19,18 @@ public final class OperationMarks {
    * worse off than before: a member has no vote, or the members still accept a key that was to be
    * replaced.
    */
-  public static final Map<OperationKind, String> ALERTING =
+  private static final Map<OperationKind, String> ALERTING =
       Map.of(
           OperationKind.VOLUME_REPLACEMENT, "resize",
           OperationKind.MEMBER_REPLACEMENT, "replace",
           OperationKind.KEY_ROTATION, "rotate key-file");
+
+  /** This command's moves count as replacements of a member, but only it can finish them. */
+  private static final String SPREAD = "spread";
+
+  /** All commands that {@link #alerting} can name. */
+  public static final List<String> COMMANDS =
+      Stream.concat(ALERTING.values().stream(), Stream.of(SPREAD)).toList();
 
   /** How the cluster hold of a conversion begins. The StatefulSet's name follows. */
   public static final String CONVERSION_HOLD = "shard statefulset/";
@@ -36,19 +44,23 @@ public final class OperationMarks {
    * @param keyFile the mark in its pod template; empty if there is none
    */
   public static Set<String> alerting(Set<String> annotations, String keyFile) {
-    Stream<OperationKind> ofMembers =
+    Stream<String> ofMembers =
         annotations.stream()
             .map(key -> key.substring(key.lastIndexOf('-') + 1))
-            .flatMap(ordinal -> onMember(annotations::contains, ordinal).stream());
-    return Stream.concat(
-            ofMembers, Stream.of(OperationKind.KEY_ROTATION).filter(_ -> hasFormerKey(keyFile)))
-        .map(ALERTING::get)
-        .collect(Collectors.toSet());
+            .flatMap(
+                ordinal ->
+                    annotations.contains(Annotations.MOVED_MEMBER + ordinal)
+                        ? Stream.of(SPREAD)
+                        : onMember(annotations::contains, ordinal).map(ALERTING::get).stream());
+    Stream<OperationKind> ofKey =
+        Stream.of(OperationKind.KEY_ROTATION).filter(_ -> hasFormerKey(keyFile));
+    return Stream.concat(ofMembers, ofKey.map(ALERTING::get)).collect(Collectors.toSet());
   }
 
   /** The operation that works on a member. A replacement takes the vote as a resize does. */
   public static Optional<OperationKind> onMember(Predicate<String> hasAnnotation, String ordinal) {
-    if (hasAnnotation.test(Annotations.REPLACED_MEMBER + ordinal)) {
+    if (hasAnnotation.test(Annotations.REPLACED_MEMBER + ordinal)
+        || hasAnnotation.test(Annotations.MOVED_MEMBER + ordinal)) {
       return Optional.of(OperationKind.MEMBER_REPLACEMENT);
     }
     return Optional.of(OperationKind.VOLUME_REPLACEMENT)

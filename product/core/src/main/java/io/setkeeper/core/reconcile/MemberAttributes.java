@@ -33,9 +33,6 @@ import java.util.Optional;
  * its priority at 0.
  */
 final class MemberAttributes {
-  /** The tag that carries the zone of the member's node. */
-  static final String ZONE = "zone";
-
   private static final String RULE = "wishes-of-members";
 
   private MemberAttributes() {}
@@ -100,7 +97,10 @@ final class MemberAttributes {
 
   private static Map<String, String> tags(PrimaryView view, Member member) {
     Map<String, String> tags = new HashMap<>(member.tags());
-    view.snapshot().pod(member.host()).flatMap(Pod::zone).ifPresent(z -> tags.put(ZONE, z));
+    view.snapshot()
+        .pod(member.host())
+        .flatMap(Pod::zone)
+        .ifPresent(z -> tags.put(Member.ZONE_TAG, z));
     return AnnotatedSettings.of(member).tags(tags, VoteAssignment.annotation(view, member));
   }
 

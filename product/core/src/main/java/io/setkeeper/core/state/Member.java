@@ -30,6 +30,9 @@ public record Member(
     Map<String, HostPort> horizons)
     implements MemberBuilder.With {
 
+  /** The tag that carries the zone of the member's node. */
+  public static final String ZONE_TAG = "zone";
+
   public Member {
     tags = Map.copyOf(tags);
     horizons = Map.copyOf(horizons);

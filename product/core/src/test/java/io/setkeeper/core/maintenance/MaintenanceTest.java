@@ -11,6 +11,7 @@ import io.setkeeper.core.maintenance.MaintenanceState.ReplicaSet;
 import io.setkeeper.core.maintenance.MaintenanceState.Server;
 import io.setkeeper.core.maintenance.MaintenanceState.Volume;
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.quorum.SinglePoint;
 import io.setkeeper.core.vitals.DiskUse;
 import java.time.Duration;
 import java.time.Instant;
@@ -183,6 +184,47 @@ class MaintenanceTest {
             MaintenanceReason.EXPAND.with(
                 "data", new StorageSize(10 * GI), new StorageSize(30 * GI), 80L));
     assertThat(duringImport(2)).isEmpty();
+  }
+
+  @Test
+  void aCrowdedSetIsSpreadOnlyWithTheOptInAndOnlyWhileItIsSteady() {
+    StepReason spread = MaintenanceReason.SPREAD.with("node", "a", 2, 3);
+
+    assertThat(crowded(true, true, false))
+        .containsExactly(new MaintenanceTask.Spread("db", spread));
+    assertThat(crowded(true, false, false))
+        .containsExactly(warning(MaintenanceReason.NOT_STEADY.with(spread)));
+    assertThat(crowded(false, true, false))
+        .containsExactly(warning(MaintenanceReason.SPREAD_DISABLED.with("node", "a", 2, 3)));
+  }
+
+  @Test
+  void anAutomaticMoveIsContinuedAlthoughItMakesTheSetUnsteady() {
+    assertThat(crowded(false, false, true))
+        .containsExactly(new MaintenanceTask.Spread("db", MaintenanceReason.RESUME_SPREAD.with()));
+  }
+
+  private static MaintenanceTask warning(StepReason why) {
+    return new MaintenanceTask.Report("db", MaintenanceTask.Level.WARNING, why);
+  }
+
+  private static List<MaintenanceTask> crowded(boolean optsIn, boolean isSteady, boolean isMoving) {
+    SinglePoint node =
+        new SinglePoint(SinglePoint.Kind.NODE, "a", List.of("db-1", "db-2"), 3, false, 2);
+    ReplicaSet set =
+        new ReplicaSet(
+            "db",
+            new MaintenancePolicy(
+                OptionalLong.empty(), Duration.ZERO, false, optsIn, Duration.ZERO),
+            false,
+            Optional.empty(),
+            0,
+            List.of(),
+            new MaintenanceState.Crowding(Optional.of(node), isMoving));
+    return Maintenance.decide(new MaintenanceState(Optional.empty(), List.of(set), isSteady), NOW)
+        .stream()
+        .filter(it -> it.why().code() != MaintenanceReason.EXPANSION_DISABLED)
+        .toList();
   }
 
   private static List<StepReason> duringImport(int gibibytes) {

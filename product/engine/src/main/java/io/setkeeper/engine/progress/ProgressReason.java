@@ -61,6 +61,8 @@ public enum ProgressReason implements StepReason.Code {
   SYNC_AND_VOTE(""),
   MARK_MEMBER(""),
   SYNC_MEMBER(""),
+  SPREAD(""),
+  SPREAD_MOVE("pod"),
   REPLACE_COMMAND("pod");
 
   private final String facts;

@@ -115,7 +115,7 @@ public final class SidecarMetrics implements ControlLoop.Listener {
     show("config.version", "The config's version", s -> s.config().version());
     List.of(Annotations.RECOVER_FROM, Annotations.START_AFRESH, Annotations.REMOVE_MEMBERS)
         .forEach(this::showOrder);
-    OperationMarks.ALERTING.values().forEach(this::showPlan);
+    OperationMarks.COMMANDS.forEach(this::showPlan);
     List.of(UserStatus.State.values()).forEach(this::showUsers);
     List.of(MemberCondition.Kind.values()).forEach(this::showCondition);
   }

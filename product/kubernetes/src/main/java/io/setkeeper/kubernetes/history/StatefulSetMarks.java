@@ -17,11 +17,13 @@ import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodTemplate;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -139,16 +141,26 @@ public final class StatefulSetMarks {
     }
     String ordinal = key.substring(key.lastIndexOf('-') + 1);
     String replaced = Annotations.REPLACED_MEMBER + ordinal;
-    boolean isMove =
-        key.equals(Annotations.HELD_MEMBER + ordinal)
-            && !annotations(before).containsKey(replaced)
-            && !annotations(after).containsKey(replaced);
-    boolean isThere = annotations(after).containsKey(key);
-    if ((!isMove && !key.equals(replaced)) || annotations(before).containsKey(key) == isThere) {
+    String spread = Annotations.MOVED_MEMBER + ordinal;
+    Set<String> marks = new HashSet<>(annotations(before).keySet());
+    marks.addAll(annotations(after).keySet());
+    String what;
+    if (key.equals(spread)) {
+      what = "Move to another node";
+    } else if (key.equals(replaced)) {
+      what = "Replacement";
+    } else if (key.equals(Annotations.HELD_MEMBER + ordinal)
+        && !marks.contains(replaced)
+        && !marks.contains(spread)) {
+      what = "Move to a new volume";
+    } else {
       return Optional.empty();
     }
-    String what =
-        (isMove ? "Move to a new volume " : "Replacement ") + (isThere ? "began" : "ended");
+    boolean isThere = annotations(after).containsKey(key);
+    if (annotations(before).containsKey(key) == isThere) {
+      return Optional.empty();
+    }
+    what += isThere ? " began" : " ended";
     return Optional.of(
         Mark.of(at, Mark.Kind.OPERATION, Json.name(after) + "-" + ordinal, what, ""));
   }

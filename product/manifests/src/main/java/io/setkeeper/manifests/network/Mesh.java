@@ -105,7 +105,8 @@ public record Mesh(JsonNode pod, JsonNode namespace) {
     String ofNamespace = Json.text(namespace, "labels", "istio-injection");
     String ofPod = Json.text(pod, "labels", WellKnownKeys.ISTIO_INJECT);
     if (ofNamespace.equals("disabled")
-        || List.of(ofPod, Json.text(pod, "annotations", WellKnownKeys.ISTIO_INJECT)).contains("false")) {
+        || List.of(ofPod, Json.text(pod, "annotations", WellKnownKeys.ISTIO_INJECT))
+            .contains("false")) {
       return false;
     }
     return ofNamespace.equals("enabled")

@@ -34,7 +34,6 @@ import tools.jackson.databind.node.ObjectNode;
 public final class MaintenancePermissions implements Rule.OfSet {
   private static final String WHY = "what the maintenance CronJob may do with this set";
   private static final int PLACEHOLDER_PODS = 9;
-  private static final int PLACEHOLDER_PVCS = 2;
 
   @Override
   public Stream<Step> due(DeclaredSet set, Bundle bundle, ModernizeOptions options) {
@@ -225,12 +224,12 @@ public final class MaintenancePermissions implements Rule.OfSet {
           resources: [pods]
           verbs: [create]
         """
-        + ResourceNames.item("", "pods", placeholders(set, PLACEHOLDER_PODS), "delete")
-        + ResourceNames.item(
-            "", "persistentvolumeclaims", placeholders(set, PLACEHOLDER_PVCS), "delete");
+        + ResourceNames.item("", "pods", placeholders(set), "delete");
   }
 
-  private static List<String> placeholders(DeclaredSet set, int count) {
-    return IntStream.range(0, count).mapToObj(it -> set.name() + "-spread-" + it).toList();
+  private static List<String> placeholders(DeclaredSet set) {
+    return IntStream.range(0, PLACEHOLDER_PODS)
+        .mapToObj(it -> set.name() + "-spread-" + it)
+        .toList();
   }
 }

@@ -47,7 +47,7 @@ public interface Rule {
   /** The rules that give a new part of a sharded cluster its objects. */
   List<Rule> AROUND_A_PART =
       Stream.of(
-              List.of(each(new ServiceAccountRule()), withRouters(new Spread())),
+              List.of(each(new ServiceAccountRule()), withRouters(new SchedulingRules())),
               COMPANIONS,
               List.of(withRouters(new ExternalRoutes())))
           .flatMap(List::stream)
@@ -78,7 +78,7 @@ public interface Rule {
           each(new PreStopGate()),
           each(new LastLogLines()),
           each(new ServiceAccountRule()),
-          withRouters(new Spread()),
+          withRouters(new SchedulingRules()),
           withRouters(new CompanionObjects()),
           withRouters(new ClusterLabel()),
           each(new MissingPermissions()),

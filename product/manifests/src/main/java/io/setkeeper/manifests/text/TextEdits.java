@@ -33,7 +33,7 @@ record TextEdits(Lines lines, SourceNode object, BlockStyle block, FlowStyle flo
       case Edit.Replace(var at, var value) -> List.of(replace(at, value));
       case Edit.Rewrite rewrite -> rewrite(rewrite);
       case Edit.Move(var item, var mapping, var list) ->
-          new Moves(lines, block, flow)
+          new ItemMoves(lines, block, flow)
               .move(
                   mapping(mapping),
                   item.head().last().getMatchingProperty(),

@@ -1,6 +1,7 @@
 package io.setkeeper.operations.maintain;
 
 import io.setkeeper.core.maintenance.MaintenancePolicy;
+import io.setkeeper.core.maintenance.MaintenanceState;
 import io.setkeeper.core.maintenance.MaintenanceState.Health;
 import io.setkeeper.core.maintenance.MaintenanceState.RebuildStage;
 import io.setkeeper.core.maintenance.MaintenanceState.Replica;
@@ -9,6 +10,7 @@ import io.setkeeper.core.maintenance.MaintenanceState.Volume;
 import io.setkeeper.core.maintenance.StorageSize;
 import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.quorum.FaultTolerance;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.vitals.DiskUse;
@@ -26,6 +28,7 @@ import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.operations.inventory.OperationInventory;
 import io.setkeeper.operations.storage.replace.RebuildAnnotations;
 import io.setkeeper.operations.storage.resize.PvcExpansion;
+import io.setkeeper.operations.storage.spread.RecordedMove;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -60,7 +63,16 @@ record MaintainedSet(
         isPaused(set.statefulSet()),
         operation(it -> new RebuildAnnotations(set, it).stage(pvcs) == RebuildStage.NONE),
         growth(),
-        replicas());
+        replicas(),
+        crowding());
+  }
+
+  private MaintenanceState.Crowding crowding() {
+    return new MaintenanceState.Crowding(
+        FaultTolerance.of(set.withZones())
+            .filter(it -> it.needsSpreading() && set.status().risks().spreadCommand().isPresent())
+            .map(it -> it.points().getFirst()),
+        RecordedMove.isAutomatic(set));
   }
 
   /** A standby has no primary. Its lowest value is the one least distorted by an initial sync. */

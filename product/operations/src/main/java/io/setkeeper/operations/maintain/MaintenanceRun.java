@@ -26,6 +26,8 @@ import io.setkeeper.operations.storage.replace.ReplaceProcedure;
 import io.setkeeper.operations.storage.replace.ReplaceReason;
 import io.setkeeper.operations.storage.replace.ReplaceRequest;
 import io.setkeeper.operations.storage.resize.VolumeReason;
+import io.setkeeper.operations.storage.spread.SpreadProcedure;
+import io.setkeeper.operations.storage.spread.SpreadReason;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoDeployment;
@@ -43,6 +45,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -66,10 +69,14 @@ public final class MaintenanceRun implements AutoCloseable {
   private final RunRecorder recorder;
 
   private final Map<String, Operation> rebuilds = new HashMap<>();
+  private final Map<String, Operation> spreads = new HashMap<>();
   private final Set<String> announced = new HashSet<>();
 
   /** The subjects of the tasks that this run has finished or given up. */
   private final Set<String> closed = new HashSet<>();
+
+  /** Why sets could not be spread. */
+  private final List<MaintenanceTask.Report> crowded = new ArrayList<>();
 
   private final List<Failure> failedTasks = new ArrayList<>();
   private final List<Failure> failuresOfPass = new ArrayList<>();
@@ -112,11 +119,22 @@ public final class MaintenanceRun implements AutoCloseable {
             .filter(it -> !callsInvalidAbsent(it, seen))
             .toList();
     List<Duration> delays = new ArrayList<>();
+    Set<String> spreading = new HashSet<>();
     for (MaintenanceTask task : tasks) {
       if (!closed.contains(subject(task))) {
         attempt(task, seen).ifPresent(delays::add);
       }
+      if (task instanceof MaintenanceTask.Spread && !closed.contains(subject(task))) {
+        spreading.add(task.statefulSet());
+      }
     }
+    // Placeholders could keep a restarting member from its node.
+    spreads.forEach(
+        (set, operation) -> {
+          if (!spreading.contains(set)) {
+            abort(set, operation);
+          }
+        });
     return delays.stream().min(Comparator.naturalOrder());
   }
 
@@ -133,9 +151,11 @@ public final class MaintenanceRun implements AutoCloseable {
 
   /** Reports the state after the last pass, records the run, and returns what has failed. */
   public List<Failure> finish() {
+    spreads.forEach(this::abort);
     List<Failure> failures = new ArrayList<>(failedTasks);
     failures.addAll(failuresOfPass);
-    for (MaintenanceTask.Report report : reports) {
+    for (MaintenanceTask.Report report :
+        Stream.concat(reports.stream(), crowded.stream()).toList()) {
       String text = text(report.statefulSet(), report.why());
       switch (report.level()) {
         case INFO -> out.accept(text);
@@ -249,6 +269,15 @@ public final class MaintenanceRun implements AutoCloseable {
   private void check(MaintenanceTask task, ObservedDeployment seen) {
     if (task instanceof MaintenanceTask.Renew) {
       seen.certificate().orElseThrow().checkRenewal();
+    } else if (task instanceof MaintenanceTask.Spread spread) {
+      Plan plan = operation(spread).plan();
+      plan.steps().forEach(it -> printStep(task, it.what()));
+      if (plan.blocked().isPresent()) {
+        throw new BlockedException(plan.blocked().get());
+      }
+      if (plan.steps().isEmpty()) {
+        plan.closing().forEach(it -> printStep(task, it));
+      }
     } else if (task instanceof MaintenanceTask.Rebuild rebuild) {
       Plan plan = operation(rebuild).plan();
       plan.steps().forEach(it -> printStep(task, it.what()));
@@ -295,6 +324,9 @@ public final class MaintenanceRun implements AutoCloseable {
       case MaintenanceTask.Rebuild rebuild -> {
         return step(rebuild);
       }
+      case MaintenanceTask.Spread spread -> {
+        return step(spread);
+      }
     }
     return SOON;
   }
@@ -338,6 +370,44 @@ public final class MaintenanceRun implements AutoCloseable {
     return SOON;
   }
 
+  private Duration step(MaintenanceTask.Spread task) {
+    switch (operation(task).step()) {
+      case StepResult.Begun _, StepResult.Running _ -> {}
+      case StepResult.Blocked blocked -> throw new BlockedException(blocked);
+      case StepResult.Waiting(StepReason what, boolean isUnbounded) -> {
+        printStep(task, what);
+        return isUnbounded ? DURING_SYNC : SOON;
+      }
+      case StepResult.Applied(StepReason what, _) -> {
+        printStep(task, what);
+        SpreadReason.event(what).ifPresent(it -> record(task, it, what));
+      }
+      case StepResult.Done(List<StepReason> summary) -> {
+        closed.add(subject(task));
+        if (summary.getFirst().code() == SpreadReason.POINT) {
+          String set = task.statefulSet();
+          StepReason why =
+              RunReason.NOT_SPREAD.with(summary.getFirst(), text(set, summary.getLast()));
+          crowded.add(new MaintenanceTask.Report(set, MaintenanceTask.Level.WARNING, why));
+        }
+      }
+    }
+    return SOON;
+  }
+
+  private Operation operation(MaintenanceTask.Spread task) {
+    return spreads.computeIfAbsent(
+        task.statefulSet(), it -> SpreadProcedure.of(target(set(it)), true));
+  }
+
+  private void abort(String statefulSet, Operation spread) {
+    try {
+      var _ = spread.abort();
+    } catch (ApiException e) {
+      failuresOfPass.add(failure(statefulSet, e));
+    }
+  }
+
   private static List<StepReason> rollbackFiles(List<StepReason> notes) {
     return notes.stream().filter(it -> it.code() instanceof RollbackFilesReason).toList();
   }
@@ -360,6 +430,7 @@ public final class MaintenanceRun implements AutoCloseable {
       case MaintenanceTask.Expand expand -> "expand " + expand.pvc() + " " + expand.size();
       case MaintenanceTask.Rebuild rebuild ->
           "rebuild " + task.statefulSet() + " " + rebuild.ordinal();
+      case MaintenanceTask.Spread _ -> "spread " + task.statefulSet();
       case MaintenanceTask.CancelRebuild cancel ->
           "cancel " + task.statefulSet() + " " + cancel.ordinal();
     };
@@ -419,6 +490,7 @@ public final class MaintenanceRun implements AutoCloseable {
   public void close() {
     try (reader) {
       rebuilds.values().forEach(Operation::close);
+      spreads.values().forEach(Operation::close);
     }
   }
 }

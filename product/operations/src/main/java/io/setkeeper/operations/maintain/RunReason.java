@@ -6,6 +6,7 @@ import io.setkeeper.core.plan.StepReason;
 public enum RunReason implements StepReason.Code {
   INVALID_POLICY("name error"),
   NO_MEASUREMENT("name"),
+  NOT_SPREAD("point why"),
   RENEWED("until");
 
   private final String facts;

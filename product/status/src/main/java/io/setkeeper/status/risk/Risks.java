@@ -31,21 +31,19 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param withoutZone the pods of voters whose zones are not known
  * @param zones the known zones, by the name of the pod
- * @param remedy the command that spreads the members; empty if no placement would help
+ * @param spreadCommand the command that spreads the members; empty if no placement would help
  * @param external what keeps clients outside the cluster from the set, each with its remedy
  */
 public record Risks(
     List<Risk> known,
     List<String> withoutZone,
     Map<String, String> zones,
-    Optional<String> remedy,
+    Optional<String> spreadCommand,
     List<String> external) {
   /** No risk is known. */
   public static final Risks NONE = new Risks(List.of(), List.of());
 
   private static final String PAGE = "docs/deploy/scheduling.md#single-points-of-failure";
-
-  private static final String SPREAD = "To move a vote to a node or zone that has room: ";
 
   public Risks {
     known = List.copyOf(known);
@@ -60,7 +58,7 @@ public record Risks(
 
   /** The same with the faults of the access from outside. */
   public Risks withExternal(List<String> warnings) {
-    return new Risks(known, withoutZone, zones, remedy, warnings);
+    return new Risks(known, withoutZone, zones, spreadCommand, warnings);
   }
 
   /**
@@ -99,12 +97,17 @@ public record Risks(
         withoutZone);
   }
 
+  /** The sentence with the command that spreads the members. */
+  public Optional<String> spreading() {
+    return spreadCommand.map("To move a vote to a node or zone that has room: "::concat);
+  }
+
   /** The lines for {@code status}. Unknown zones matter once no node or zone is named. */
   public List<String> lines() {
     List<String> lines = new ArrayList<>();
     known.stream().filter(this::isNews).forEach(risk -> lines.add("Warning: " + risk.cause()));
     if (!lines.isEmpty()) {
-      lines.add("  " + remedy.map(SPREAD::concat).orElse("What to do: " + PAGE));
+      lines.add("  " + spreading().orElse("What to do: " + PAGE));
     }
     if (!withoutZone.isEmpty() && known.stream().allMatch(risk -> isDrain(risk.point()))) {
       lines.add(
@@ -118,9 +121,7 @@ public record Risks(
   /** The same warnings with their codes. */
   public List<Diagnostic> warnings() {
     String spread =
-        remedy
-            .map(SPREAD::concat)
-            .orElse("Spread the voting members across nodes and zones (%s)".formatted(PAGE));
+        spreading().orElse("Spread the voting members across nodes and zones (%s)".formatted(PAGE));
     return Stream.concat(
             known.stream()
                 .filter(this::isNews)
@@ -144,7 +145,7 @@ public record Risks(
     ArrayNode points = json.putArray("singlePoints");
     known.forEach(risk -> put(points.addObject(), risk));
     withoutZone.forEach(json.putArray("zoneUnknown")::add);
-    remedy.ifPresent(it -> json.put("remedy", it));
+    spreadCommand.ifPresent(it -> json.put("remedy", it));
     external.forEach(warning -> Json.list(json, "external").add(warning));
     return json;
   }

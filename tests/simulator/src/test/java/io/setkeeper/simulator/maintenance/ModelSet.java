@@ -150,6 +150,7 @@ final class ModelSet {
     Invariant.PAUSED_UNCHANGED.require(!isPaused || task instanceof MaintenanceTask.Report, now);
     switch (task) {
       case MaintenanceTask.Report _ -> {}
+      case MaintenanceTask.Spread _ -> throw new AssertionError("The model has no nodes");
       case MaintenanceTask.Renew _ -> issued = now;
       case MaintenanceTask.Restart restart -> member(restart.pod()).certificateUntil = until();
       case MaintenanceTask.Expand expand -> expand(member(expand.pvc()), expand.size().bytes());

@@ -144,8 +144,8 @@ public final class Spread {
           isIdle
               ? mayStart(set, state, move) && mayBegin(set, replacement)
               : set.rollOut().isEmpty();
-      boolean goesOn = isFit && mayDelete(state, begun) && !replacement.isAbandoned();
-      return step(goesOn ? Change.REPLACE : Change.CANCEL, move);
+      boolean continues = isFit && mayDelete(state, begun) && !replacement.isAbandoned();
+      return step(continues ? Change.REPLACE : Change.CANCEL, move);
     }
     return release(state, begun)
         .orElseGet(

@@ -29,7 +29,8 @@ import tools.jackson.databind.JsonNode;
  * @param pvcs those of the member's PVCs that exist
  * @param isNodeSilent whether the pod's node is known to be gone, or to have stopped reporting
  */
-record MemberObjects(ObservedSet set, int ordinal, List<JsonNode> pvcs, boolean isNodeSilent) {
+public record MemberObjects(
+    ObservedSet set, int ordinal, List<JsonNode> pvcs, boolean isNodeSilent) {
   /** A kubelet that works has removed a pod this long after its grace period. */
   private static final Duration OVERDUE = Duration.ofSeconds(30);
 
@@ -44,7 +45,7 @@ record MemberObjects(ObservedSet set, int ordinal, List<JsonNode> pvcs, boolean 
   }
 
   /** Whether none of the old PVCs was deleted yet. */
-  boolean hasOldData() {
+  public boolean hasOldData() {
     return stage() != Stage.RENEWED
         && pvcs.size() == set.view().claimTemplates().size()
         && pvcs.stream().noneMatch(Json::terminating);
@@ -111,7 +112,7 @@ record MemberObjects(ObservedSet set, int ordinal, List<JsonNode> pvcs, boolean 
   }
 
   /** If somebody has given the vote back while the old objects exist, nothing has begun. */
-  Stage stage() {
+  public Stage stage() {
     Optional<List<String>> old = set.annotation(key()).map(uids -> List.of(uids.split(",", -1)));
     if (old.isEmpty()) {
       return Stage.NOT_BEGUN;
@@ -130,7 +131,7 @@ record MemberObjects(ObservedSet set, int ordinal, List<JsonNode> pvcs, boolean 
   }
 
   /** The state as the plan needs it. */
-  ReplaceState forPlan(Stage stage, Instant now) {
+  public ReplaceState forPlan(Stage stage, Instant now) {
     boolean isOverdue =
         pod()
             .flatMap(it -> Fields.optional(it, "metadata", "deletionTimestamp"))

@@ -22,8 +22,8 @@ import tools.jackson.databind.node.ObjectNode;
  * they belong to no namespace. Then the pod's own status tells about its node, and the volumes are
  * unknown.
  */
-record MemberReader(Kube kube, String namespace) {
-  MemberObjects read(ObservedSet set, int ordinal) {
+public record MemberReader(Kube kube, String namespace) {
+  public MemberObjects read(ObservedSet set, int ordinal) {
     MemberObjects bare = new MemberObjects(set, ordinal, List.of(), false);
     List<JsonNode> pvcs =
         set.view().claimTemplates().stream()
@@ -50,7 +50,7 @@ record MemberReader(Kube kube, String namespace) {
   }
 
   /** Whether another node can mount all of the member's volumes; empty if that is not known. */
-  Optional<Boolean> canFollow(MemberObjects member) {
+  public Optional<Boolean> canFollow(MemberObjects member) {
     for (JsonNode pvc : member.pvcs()) {
       String volume = Json.text(pvc, "spec", "volumeName");
       Optional<Boolean> can =

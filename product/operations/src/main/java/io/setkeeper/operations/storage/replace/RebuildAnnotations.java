@@ -40,8 +40,12 @@ public record RebuildAnnotations(ObservedSet set, int ordinal) {
 
   /** The annotations that restore the vote and forget the rebuild. */
   public AnnotationPatch cancelled() {
-    return AnnotationPatch.remove(
-            IN_PROGRESS + ordinal, BEGUN_AT + ordinal, Annotations.REPLACED_MEMBER + ordinal)
+    return AnnotationPatch.remove(IN_PROGRESS + ordinal, BEGUN_AT + ordinal).and(withdrawn());
+  }
+
+  /** The annotations that restore the vote and end a replacement, whoever has begun it. */
+  public AnnotationPatch withdrawn() {
+    return AnnotationPatch.remove(Annotations.REPLACED_MEMBER + ordinal)
         .and(new SeedExclusion(set.statefulSet(), ordinal).ended())
         .and(VoteHold.isOn(set, ordinal) ? VoteHold.ended(set, ordinal) : AnnotationPatch.NONE);
   }

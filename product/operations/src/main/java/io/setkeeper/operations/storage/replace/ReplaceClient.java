@@ -6,7 +6,7 @@ import io.setkeeper.mongodb.survey.StoredData;
 import java.util.Optional;
 
 /** What a replacement asks the members. */
-interface ReplaceClient extends AutoCloseable {
+public interface ReplaceClient extends AutoCloseable {
   /** Reads the present state. This takes seconds if a member does not answer. */
   ObservedSet read();
 

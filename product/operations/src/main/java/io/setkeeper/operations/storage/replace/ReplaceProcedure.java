@@ -48,7 +48,7 @@ public final class ReplaceProcedure implements SetProcedure {
   /** How far this call has seen the replacement come. One call replaces the member once. */
   private Stage reached = Stage.NOT_BEGUN;
 
-  ReplaceProcedure(
+  public ReplaceProcedure(
       ReplaceClient client,
       StatefulSetPatches patches,
       InstantSource clock,

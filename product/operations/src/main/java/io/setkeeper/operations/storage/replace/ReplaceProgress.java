@@ -1,6 +1,8 @@
 package io.setkeeper.operations.storage.replace;
 
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.OperationKind;
+import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.progress.OperationProgress;
 import io.setkeeper.engine.progress.ProgressReason;
@@ -26,6 +28,16 @@ public final class ReplaceProgress {
 
   private static OperationProgress of(ObservedSet set, int ordinal, List<JsonNode> pvcs) {
     String pod = set.view().name() + "-" + ordinal;
+    if (set.annotation(Annotations.MOVED_MEMBER + ordinal).isPresent()) {
+      StepReason move = ProgressReason.SPREAD_MOVE.with(pod);
+      return OperationProgress.of(
+              OperationKind.MEMBER_REPLACEMENT,
+              ProgressReason.SPREAD.with(),
+              List.of(move),
+              0,
+              true)
+          .continuedBy("spread");
+    }
     MemberObjects member = MemberObjects.among(set, ordinal, pvcs);
     int done =
         switch (member.stage()) {

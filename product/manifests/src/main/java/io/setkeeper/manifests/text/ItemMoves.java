@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The move of an item from one list of a mapping to another, with its layout and comments. */
-record Moves(Lines lines, BlockStyle block, FlowStyle flow) {
+record ItemMoves(Lines lines, BlockStyle block, FlowStyle flow) {
 
   /**
    * Moves an item.

@@ -23,7 +23,7 @@ import tools.jackson.databind.JsonNode;
  * The rule that spreads the members over nodes and zones. By default this is a preference, so a set
  * of three also starts on a single node. Existing {@link SpreadRules} change only on request.
  */
-final class Spread implements Rule.OfSet {
+final class SchedulingRules implements Rule.OfSet {
   private static final KubernetesVersion MIN_DOMAINS = KubernetesVersion.v1(28);
 
   @Override

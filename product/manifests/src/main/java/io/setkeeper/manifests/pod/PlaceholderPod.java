@@ -1,0 +1,129 @@
+package io.setkeeper.manifests.pod;
+
+import io.setkeeper.core.keys.Labels;
+import io.setkeeper.core.keys.WellKnownKeys;
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.template.Container;
+import io.setkeeper.manifests.template.PodTemplate;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The builder of a pod that only takes part in scheduling, and sleeps. It has mongod's image and
+ * security context, so it is admitted where the members are. It has none of their labels,
+ * variables, mounts or tokens, and preempts no other pod.
+ *
+ * @param topologyKey the label of the nodes by which pods are kept apart
+ * @param lifetime when the pod ends by itself
+ */
+public record PlaceholderPod(JsonNode statefulSet, String topologyKey, Duration lifetime) {
+  private static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
+
+  private static final List<String> ADMISSION =
+      List.of(
+          "serviceAccountName",
+          "securityContext",
+          "imagePullSecrets",
+          "runtimeClassName",
+          "nodeSelector",
+          "tolerations");
+
+  private static final List<String> SCHEDULING =
+      List.of("affinity", "topologySpreadConstraints", "schedulerName");
+
+  /**
+   * A pod that keeps a member's next pod, and the trial pods, away from the topology of a node. It
+   * bypasses the scheduler, which would refuse it while that member is still there.
+   */
+  public ObjectNode blocker(String name, String node, String member) {
+    ObjectNode pod = pod(name, ADMISSION);
+    ObjectNode resources = Json.object();
+    resources.putObject("requests").put("cpu", "0").put("memory", "0");
+    resources.putObject("limits").put("cpu", "100m").put("memory", "32Mi");
+    ObjectNode spec = Json.with(pod, "spec").put("nodeName", node);
+    spec.putArray("containers").add(sleeping(PodEditor.named("idle").set("resources", resources)));
+    repel(spec, WellKnownKeys.POD_NAME, member);
+    repel(spec, Labels.TRIAL_OF, Json.name(statefulSet));
+    return pod;
+  }
+
+  /**
+   * A pod that fits where a member does, and not beside another trial pod.
+   *
+   * @param pvcs they restrict its node, but are not mounted
+   * @param topologies for each of its other volumes, the node selector terms of which one must
+   *     match
+   */
+  public ObjectNode trial(String name, List<String> pvcs, List<List<ObjectNode>> topologies) {
+    ObjectNode pod = pod(name, Stream.concat(ADMISSION.stream(), SCHEDULING.stream()).toList());
+    Json.with(pod, "metadata", "labels").put(Labels.TRIAL_OF, Json.name(statefulSet));
+    ObjectNode spec = Json.with(pod, "spec");
+    for (Container it : PodTemplate.of(statefulSet).allContainers()) {
+      ObjectNode copy = it.tree().deepCopy().asObject();
+      Json.list(spec, it.list()).add(sleeping(copy.retain("name", "resources", "restartPolicy")));
+    }
+    for (String pvc : pvcs) {
+      ObjectNode volume = PodEditor.named("volume-" + pvcs.indexOf(pvc));
+      volume.putObject("persistentVolumeClaim").put("claimName", pvc);
+      Json.list(spec, "volumes").add(volume);
+    }
+    topologies.forEach(terms -> restrict(spec, terms));
+    repel(spec, Labels.TRIAL_OF, Json.name(statefulSet));
+    return pod;
+  }
+
+  private ObjectNode pod(String name, List<String> fields) {
+    ObjectNode pod = Meta.create("v1", "Pod", Json.namespace(statefulSet), name);
+    Json.with(pod, "metadata", "labels")
+        .put(Labels.PLACEHOLDER_OF, Json.name(statefulSet))
+        .put(WellKnownKeys.ISTIO_INJECT, "false");
+    Json.with(pod, "metadata", "annotations").put(WellKnownKeys.LINKERD_INJECT, "disabled");
+    Json.list(Json.with(pod, "metadata"), "ownerReferences")
+        .add(Meta.reference(statefulSet, false));
+    ObjectNode spec = PodTemplate.of(statefulSet).spec().deepCopy().asObject().retain(fields);
+    // If the image has no sleep, the pod keeps its place while the kubelet tries again.
+    spec.put("restartPolicy", "OnFailure")
+        .put("automountServiceAccountToken", false)
+        .put("enableServiceLinks", false)
+        .put("terminationGracePeriodSeconds", 0)
+        .put("activeDeadlineSeconds", lifetime.toSeconds());
+    return pod.set("spec", spec);
+  }
+
+  private ObjectNode sleeping(ObjectNode container) {
+    JsonNode mongod = PodTemplate.of(statefulSet).server().orElseThrow().container().tree();
+    container.setAll(
+        mongod.deepCopy().asObject().retain("image", "imagePullPolicy", "securityContext"));
+    container.putArray("command").add("sleep").add(Long.toString(lifetime.toSeconds()));
+    return container;
+  }
+
+  private void repel(ObjectNode spec, String label, String value) {
+    ObjectNode term =
+        Json.list(Json.with(spec, "affinity", "podAntiAffinity"), REQUIRED).addObject();
+    Json.with(term.put("topologyKey", topologyKey), "labelSelector", "matchLabels")
+        .put(label, value);
+  }
+
+  /** A node must match one term of a list, so two lists become the list of all their pairs. */
+  private static void restrict(ObjectNode spec, List<ObjectNode> terms) {
+    ObjectNode required = Json.with(spec, "affinity", "nodeAffinity", REQUIRED);
+    List<ObjectNode> own = Fields.objects(required, "nodeSelectorTerms");
+    ArrayNode pairs = required.putArray("nodeSelectorTerms");
+    for (ObjectNode first : own.isEmpty() ? List.of(Json.object()) : own) {
+      for (ObjectNode second : terms) {
+        ObjectNode pair = first.deepCopy();
+        for (String list : second.propertyNames()) {
+          Json.list(pair, list).addAll(Fields.objects(second, list));
+        }
+        pairs.add(pair);
+      }
+    }
+  }
+}

@@ -1,0 +1,143 @@
+package io.setkeeper.operations.storage.spread;
+
+import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.keys.Labels;
+import io.setkeeper.core.keys.WellKnownKeys;
+import io.setkeeper.core.plan.spread.Move;
+import io.setkeeper.core.plan.spread.Placeholder;
+import io.setkeeper.core.plan.spread.Placeholder.Role;
+import io.setkeeper.core.plan.spread.Placeholder.State;
+import io.setkeeper.core.quorum.SinglePoint;
+import io.setkeeper.engine.BlockedException;
+import io.setkeeper.engine.ObservedSet;
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.ApiException;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.PodObject;
+import io.setkeeper.manifests.pod.PlaceholderPod;
+import io.setkeeper.operations.storage.resize.PvcDeletion;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.Ref;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The placeholder pods of one StatefulSet. Their names are fixed, so that a Role can list them: the
+ * trial pods have the numbers 0 and 1, and the blockers follow.
+ */
+record Placeholders(Kube kube, Ref statefulSet) {
+  private static final int FIRST_BLOCKER = 2;
+
+  /** An autoscaler has noticed a pending pod by then. */
+  private static final Duration NOTICED = Duration.ofSeconds(20);
+
+  /** The Events by which the Cluster Autoscaler and Karpenter promise a node. */
+  private static final Set<String> NODE_PROMISED = Set.of("TriggeredScaleUp", "Nominated");
+
+  List<Placeholder> read(Instant now) {
+    return pods().stream()
+        .map(
+            pod -> {
+              Duration age = Duration.between(Meta.created(pod), now);
+              Optional<Move> move =
+                  RecordedMove.move(Meta.annotation(pod, Annotations.PLACEHOLDER_FOR));
+              return new Placeholder(move, role(pod), state(new PodObject(pod), age), age);
+            })
+        .toList();
+  }
+
+  private State state(PodObject pod, Duration age) {
+    if (pod.hasEnded() || pod.isTerminating()) {
+      return State.FAILED;
+    }
+    if (role(pod.tree()) == Role.BLOCKER) {
+      return pod.phase().equals("Running") ? State.PLACED : State.PENDING;
+    }
+    if (pod.node().isPresent()) {
+      return State.PLACED;
+    }
+    return age.compareTo(NOTICED) > 0 && rejection(pod.tree()).isPresent() && !isPromisedNode(pod)
+        ? State.FAILED
+        : State.PENDING;
+  }
+
+  private boolean isPromisedNode(PodObject pod) {
+    return kube.listIfAllowed(Kind.EVENT, statefulSet.namespace()).orElse(List.of()).stream()
+        .filter(it -> Json.text(it, "involvedObject", "uid").equals(Json.uid(pod.tree())))
+        .anyMatch(it -> NODE_PROMISED.contains(Json.text(it, "reason")));
+  }
+
+  /** Why a trial pod has found no room, in the words of the scheduler or the kubelet. */
+  String rejection() {
+    return pods().stream()
+        .flatMap(it -> rejection(it).or(() -> Fields.optional(it, "status", "message")).stream())
+        .findFirst()
+        .orElse("the pod stays Pending");
+  }
+
+  private static Optional<String> rejection(JsonNode pod) {
+    return Fields.objects(pod, "status", "conditions").stream()
+        .filter(it -> Json.text(it, "reason").equals("Unschedulable"))
+        .map(it -> Json.text(it, "message").replaceFirst("\\.( .*)?$", ""))
+        .findFirst();
+  }
+
+  void createBlockers(ObservedSet set, Move move) {
+    int number = FIRST_BLOCKER;
+    for (String node : move.avoided().values()) {
+      create(builder(set, move).blocker(name(number++), node, move.pod()), move);
+    }
+  }
+
+  void createTrials(ObservedSet set, Move move, VolumeReach reach) {
+    for (int number = 0; number < move.needed(); number++) {
+      create(builder(set, move).trial(name(number), reach.pvcs(), reach.topologies()), move);
+    }
+  }
+
+  /** They hold no state, so they need no grace period, and a dead node can't keep them. */
+  void delete(Role... roles) {
+    PvcDeletion deletion = new PvcDeletion(kube, statefulSet.namespace());
+    pods().stream().filter(it -> List.of(roles).contains(role(it))).forEach(deletion::forceDelete);
+  }
+
+  private static PlaceholderPod builder(ObservedSet set, Move move) {
+    String key = move.kind() == SinglePoint.Kind.ZONE ? WellKnownKeys.ZONE : WellKnownKeys.HOSTNAME;
+    return new PlaceholderPod(set.statefulSet(), key, Placeholder.LIFETIME);
+  }
+
+  private void create(ObjectNode pod, Move move) {
+    Json.with(pod, "metadata", "annotations")
+        .put(Annotations.PLACEHOLDER_FOR, RecordedMove.json(move).toString());
+    try {
+      kube.create(Ref.to(Kind.POD, statefulSet.namespace(), Json.name(pod)), pod);
+    } catch (ApiException e) {
+      if (e.isTransient()) {
+        throw e;
+      }
+      throw new BlockedException(SpreadReason.PLACEHOLDER_REFUSED.with(e.getMessage()));
+    }
+  }
+
+  private String name(int number) {
+    return statefulSet.name() + "-spread-" + number;
+  }
+
+  private List<JsonNode> pods() {
+    String name = statefulSet.name();
+    return kube.list(Kind.POD, statefulSet.namespace(), Labels.PLACEHOLDER_OF + "=" + name).stream()
+        .filter(it -> new PodObject(it).label(Labels.PLACEHOLDER_OF).equals(name))
+        .toList();
+  }
+
+  private static Role role(JsonNode pod) {
+    return new PodObject(pod).label(Labels.TRIAL_OF).isEmpty() ? Role.BLOCKER : Role.TRIAL;
+  }
+}

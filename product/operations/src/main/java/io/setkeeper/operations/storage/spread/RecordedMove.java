@@ -1,0 +1,134 @@
+package io.setkeeper.operations.storage.spread;
+
+import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.plan.spread.Move;
+import io.setkeeper.core.quorum.SinglePoint;
+import io.setkeeper.engine.AnnotationPatch;
+import io.setkeeper.engine.BlockedException;
+import io.setkeeper.engine.ObservedSet;
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.MaintenanceAnnotations;
+import io.setkeeper.operations.storage.replace.RebuildAnnotations;
+import io.setkeeper.operations.storage.resize.VoteHold;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * A move that has begun, as an annotation of the StatefulSet records it. Pure.
+ *
+ * @param isAutomatic whether {@code maintain} has begun it, and may therefore continue it
+ */
+public record RecordedMove(Move move, Instant begunAt, boolean isAutomatic) {
+  private static final String MOVED_AT = MaintenanceAnnotations.STATUS + "moved-at-";
+
+  /** For this long, no automatic move touches a node or zone that has a member which was moved. */
+  private static final Duration QUIET = Duration.ofDays(7);
+
+  /** The unfinished move. That of a member that was scaled down counts again when it is back. */
+  public static Optional<RecordedMove> of(ObservedSet set) {
+    return set.ordinals()
+        .mapToObj(ordinal -> Annotations.MOVED_MEMBER + ordinal)
+        .flatMap(key -> set.annotation(key).map(text -> parse(key, text)).stream())
+        .findFirst();
+  }
+
+  static boolean isIn(JsonNode statefulSet) {
+    return Fields.strings(statefulSet, "metadata", "annotations").keySet().stream()
+        .anyMatch(it -> it.startsWith(Annotations.MOVED_MEMBER));
+  }
+
+  /** Whether {@code maintain} has begun a move, and has not finished it. */
+  public static boolean isAutomatic(ObservedSet set) {
+    try {
+      return of(set).filter(it -> it.isAutomatic).isPresent();
+    } catch (BlockedException _) {
+      return false;
+    }
+  }
+
+  private static RecordedMove parse(String key, String text) {
+    try {
+      JsonNode json = Json.parse(text);
+      return new RecordedMove(
+          move(text).orElseThrow(() -> new IllegalArgumentException(text)),
+          Instant.parse(Json.text(json, "begunAt")),
+          Fields.flag(json, "automatic"));
+    } catch (RuntimeException _) {
+      throw new BlockedException(SpreadReason.RECORD_INVALID.with(key));
+    }
+  }
+
+  /** The move in an annotation; empty if the text is none. */
+  static Optional<Move> move(String text) {
+    try {
+      JsonNode json = Json.parse(text);
+      return Optional.of(
+          new Move(
+              Move.Way.valueOf(Json.text(json, "way")),
+              SinglePoint.Kind.valueOf(Json.text(json, "kind")),
+              Fields.number(json, 0, "ordinal"),
+              Json.text(json, "pod"),
+              Json.text(json, "podUid"),
+              Fields.strings(json, "avoided"),
+              Fields.number(json, 0, "needed")));
+    } catch (RuntimeException _) {
+      return Optional.empty();
+    }
+  }
+
+  static ObjectNode json(Move move) {
+    ObjectNode json = Json.object().put("way", move.way().name()).put("kind", move.kind().name());
+    json.put("ordinal", move.ordinal()).put("pod", move.pod()).put("podUid", move.podUid());
+    move.avoided().forEach(json.putObject("avoided")::put);
+    return json.put("needed", move.needed());
+  }
+
+  /** The pods that {@code maintain} has moved recently. */
+  static Set<String> movedRecently(ObservedSet set, Instant now) {
+    return set.ordinals()
+        .filter(
+            ordinal ->
+                set.annotation(MOVED_AT + ordinal)
+                    .flatMap(MaintenanceAnnotations::time)
+                    .filter(now.minus(QUIET)::isBefore)
+                    .isPresent())
+        .mapToObj(set::podName)
+        .collect(Collectors.toSet());
+  }
+
+  AnnotationPatch begun(ObservedSet set) {
+    String time = begunAt.truncatedTo(ChronoUnit.SECONDS).toString();
+    String value = json(move).put("begunAt", time).put("automatic", isAutomatic).toString();
+    return AnnotationPatch.set(Annotations.MOVED_MEMBER + move.ordinal(), value)
+        .and(
+            isAutomatic
+                ? AnnotationPatch.set(MOVED_AT + move.ordinal(), time)
+                : AnnotationPatch.NONE)
+        .and(
+            move.way() == Move.Way.VOTE
+                ? VoteHold.begun(set, move.ordinal())
+                : AnnotationPatch.NONE);
+  }
+
+  /** A move of the pod alone holds no vote, so a hold would be that of another command. */
+  AnnotationPatch ended(ObservedSet set) {
+    return AnnotationPatch.remove(Annotations.MOVED_MEMBER + move.ordinal())
+        .and(
+            move.way() == Move.Way.POD
+                ? AnnotationPatch.NONE
+                : new RebuildAnnotations(set, move.ordinal()).withdrawn());
+  }
+
+  AnnotationPatch cancelled(ObservedSet set) {
+    return ended(set)
+        .and(
+            isAutomatic ? AnnotationPatch.remove(MOVED_AT + move.ordinal()) : AnnotationPatch.NONE);
+  }
+}

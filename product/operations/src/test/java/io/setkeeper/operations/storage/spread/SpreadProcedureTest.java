@@ -1,0 +1,315 @@
+package io.setkeeper.operations.storage.spread;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.keys.WellKnownKeys;
+import io.setkeeper.core.plan.OperationMarks;
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.plan.spread.Move;
+import io.setkeeper.core.quorum.SinglePoint;
+import io.setkeeper.engine.Operation;
+import io.setkeeper.engine.ProcedureFixture;
+import io.setkeeper.engine.StepResult;
+import io.setkeeper.engine.ToleranceReason;
+import io.setkeeper.engine.progress.ProgressReason;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.MaintenanceAnnotations;
+import io.setkeeper.operations.inventory.OperationInventory;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+
+class SpreadProcedureTest {
+  private static final String RECORD = "status.maintain.setkeeper.io/move-2";
+  private static final StepResult DONE =
+      new StepResult.Done(
+          List.of(
+              ToleranceReason.NOW.with(
+                  ToleranceReason.ZONES_UNKNOWN.with(
+                      ToleranceReason.TOLERATES.with(3, "1 member"),
+                      List.of("db-0", "db-1", "db-2")))));
+
+  @AutoClose private final ProcedureFixture fixture = new ProcedureFixture();
+  private final CrowdedSet set = new CrowdedSet(fixture);
+  private boolean isAutomatic;
+
+  @Test
+  void aMemberWithALocalVolumeIsReplacedAndNothingStaysBehind() {
+    assertThat(run()).endsWith(DONE);
+
+    assertThat(deleted()).containsExactly("data-db-2", "db-2");
+    assertThat(set.placeholders()).isEmpty();
+    assertThat(set.set.annotations()).isEmpty();
+  }
+
+  @Test
+  void aVolumeThatCanFollowItsPodIsKept() {
+    fixture.api().with(CrowdedSet.VOLUME, "{\"spec\": {\"csi\": {}}}");
+
+    assertThat(run()).endsWith(DONE);
+
+    assertThat(deleted()).containsExactly("db-2");
+    assertThat(set.created.getLast().findValuesAsString("claimName")).containsExactly("data-db-2");
+  }
+
+  @Test
+  void aVolumeThatCanReachNoNodeWithRoomIsReplaced() {
+    fixture.api().with(CrowdedSet.VOLUME, "{\"spec\": {\"csi\": {}}}");
+    set.hasRoom = trial -> !Json.has(trial, "spec", "volumes");
+
+    assertThat(run()).endsWith(DONE);
+
+    assertThat(deleted()).containsExactly("data-db-2", "db-2");
+  }
+
+  @Test
+  void withoutRoomNothingIsDeletedAndTheSchedulersReasonIsGiven() {
+    set.hasRoom = _ -> false;
+
+    assertThat(obstacle())
+        .isEqualTo(
+            SpreadReason.NO_ROOM.with(
+                "db-2",
+                "1 node",
+                "nodes",
+                List.of("a", "b"),
+                "0/3 nodes are available: 1 Insufficient memory"));
+  }
+
+  @Test
+  void aClassThatChoosesThePlaceOfAVolumeItselfIsRefused() {
+    fixture.api().with(CrowdedSet.CLASS, "{\"volumeBindingMode\": \"Immediate\"}");
+
+    assertThat(obstacle().code()).isEqualTo(SpreadReason.BINDS_AT_ONCE);
+  }
+
+  @Test
+  void withoutPermissionToReadTheStorageOnlyAPvcThatWaitedForItsPodIsReplaced() {
+    fixture.api().forbidding(CrowdedSet.CLASS, "no").forbidding(CrowdedSet.VOLUME, "no");
+    assertThat(obstacle().code()).isEqualTo(SpreadReason.VOLUME_UNKNOWN);
+
+    Json.with(fixture.objects().get(CrowdedSet.PVC), "metadata", "annotations")
+        .put(WellKnownKeys.SELECTED_NODE, "b");
+    assertThat(run()).endsWith(DONE);
+  }
+
+  @Test
+  void theTrialPodMayGoOnlyWhereAStaticVolumeIsAvailableAndTheMembersMayRun() {
+    fixture
+        .api()
+        .with(
+            CrowdedSet.CLASS,
+            """
+            {"metadata": {"name": "local"}, "provisioner": "kubernetes.io/no-provisioner",
+             "volumeBindingMode": "WaitForFirstConsumer"}
+            """);
+    assertThat(obstacle().code()).isEqualTo(SpreadReason.NO_FREE_VOLUME);
+
+    String term = "{'nodeSelectorTerms': [{'matchExpressions': [{'key': '%s'}]}]}";
+    fixture.create(
+        Kind.PERSISTENT_VOLUME,
+        "",
+        "free",
+        "{'status': {'phase': 'Available'}, 'spec': {'storageClassName': 'local', 'capacity': {'storage': '10Gi'}, 'nodeAffinity': {'required': %s}}}"
+            .formatted(term.formatted("disk")));
+    set.set
+        .statefulSet
+        .withObject("/spec/template/spec/affinity/nodeAffinity")
+        .set(
+            "requiredDuringSchedulingIgnoredDuringExecution",
+            Json.parse(term.formatted("pool").replace('\'', '"')));
+    Json.with(set.set.pod(2), "metadata").put("uid", "old-pod");
+
+    assertThat(run()).endsWith(DONE);
+    assertThat(set.created.getLast().findValue("matchExpressions").findValuesAsString("key"))
+        .containsExactly("pool", "disk");
+  }
+
+  @Test
+  void thePlaceholdersRepelOnlyTheMovedMemberAndHaveNothingOfAMember() {
+    run();
+
+    assertThat(set.created)
+        .extracting(it -> Json.name(it) + " " + Json.text(it, "spec", "nodeName"))
+        .containsExactly("db-spread-2 a", "db-spread-3 b", "db-spread-0 ");
+    assertThat(set.created.getFirst().findValues("matchLabels"))
+        .map(JsonNode::toString)
+        .containsExactly(
+            "{\"statefulset.kubernetes.io/pod-name\":\"db-2\"}",
+            "{\"spread.setkeeper.io/trial-of\":\"db\"}");
+    assertThat(set.created)
+        .allSatisfy(
+            it -> {
+              assertThat(Meta.labels(it)).doesNotContainKey("app");
+              assertThat(set.read().view().owns(it)).isFalse();
+              assertThat(it.toString())
+                  .contains(
+                      "\"automountServiceAccountToken\":false", "\"activeDeadlineSeconds\":900")
+                  .doesNotContain("volumeMounts", "mongod");
+            });
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
+  void anInterruptedMoveResumesAndDeletesNothingTwice(int steps) {
+    interruptAfter(steps);
+
+    assertThat(run()).endsWith(DONE);
+
+    assertThat(deleted()).containsExactly("data-db-2", "db-2");
+    assertThat(set.placeholders()).isEmpty();
+    assertThat(set.set.annotations()).isEmpty();
+  }
+
+  @Test
+  void aMoveThatResumesAfterItsRoomIsGoneGivesTheVoteBackAndDeletesNothing() {
+    interruptOnceTheVoteIsHeld();
+    set.now = set.now.plus(Duration.ofHours(1));
+    set.hasRoom = _ -> false;
+
+    assertThat(obstacle().code()).isEqualTo(SpreadReason.NO_ROOM);
+    assertThat(set.set.annotations()).isEmpty();
+  }
+
+  @Test
+  void anUnfinishedMoveIsListedAndAlertedWithTheCommandThatResumesIt() {
+    interruptOnceTheVoteIsHeld();
+
+    assertThat(OperationInventory.of(set.read(), List.of()))
+        .singleElement()
+        .satisfies(
+            it -> assertThat(it.command()).contains(ProgressReason.COMMAND.with("spread", "")));
+    assertThat(OperationMarks.alerting(Set.copyOf(set.set.annotations().propertyNames()), ""))
+        .containsExactly("spread");
+  }
+
+  @Test
+  void aMoveInTheFirstFormatIsRead() {
+    set.set
+        .annotations()
+        .put(
+            RECORD,
+            """
+            {"way": "POD", "kind": "ZONE", "ordinal": 2, "pod": "db-2", "podUid": "u", "avoided": {"x": "b"},
+             "needed": 1, "begunAt": "2027-01-01T00:00:00Z", "automatic": true}
+            """);
+
+    Move move = new Move(Move.Way.POD, SinglePoint.Kind.ZONE, 2, "db-2", "u", Map.of("x", "b"), 1);
+    assertThat(RecordedMove.of(set.read()))
+        .contains(new RecordedMove(move, Instant.parse("2027-01-01T00:00:00Z"), true));
+
+    set.set.annotations().put(RECORD, "{}");
+    assertThat(obstacle()).isEqualTo(SpreadReason.RECORD_INVALID.with(RECORD));
+  }
+
+  @Test
+  void afterAnAutomaticMoveThatDidNotHelpNoRunMovesAnotherMemberForAWeek() {
+    automate();
+    set.successorsNode = "b";
+    run();
+    set.now = set.now.plus(Duration.ofDays(6));
+
+    assertThat(run().getLast()).isInstanceOf(StepResult.Done.class).asString().contains("NO_MOVE");
+    assertThat(deleted()).containsExactly("data-db-2", "db-2");
+  }
+
+  @Test
+  void anAutomaticMoveIsCancelledIfTheOwnerOptsOutBeforeTheVolumeIsDeleted() {
+    automate();
+    interruptOnceTheVoteIsHeld();
+    set.set.annotations().remove(MaintenanceAnnotations.SPREAD);
+
+    try (Operation operation = operation()) {
+      var _ = operation.step();
+      assertThat(operation.step())
+          .isEqualTo(new StepResult.Applied(SpreadReason.CANCELLED.with("db-2")));
+      assertThat(operation.abort()).isTrue();
+    }
+    assertThat(deleted()).isEmpty();
+    assertThat(set.placeholders()).isEmpty();
+    assertThat(set.set.annotations()).isEmpty();
+  }
+
+  @Test
+  void anAutomaticMoveKeepsAVolumeWithRollbackFiles() {
+    automate();
+    Json.with(set.set.pod(2), "metadata", "annotations")
+        .put(
+            Annotations.ROLLBACKS,
+            """
+            {"directory": "/data/db/rollback", "rollbacks": [{"at": "2020-01-01T00:00:00Z",
+             "lastWrite": "2020-01-01T00:00:00Z", "inserts": 5, "hasFiles": true}]}
+            """);
+
+    assertThat(run().getLast()).asString().contains("ROLLBACK_FILES");
+    assertThat(deleted()).isEmpty();
+  }
+
+  @Test
+  void thePlanNamesTheStepsAndChangesNothing() {
+    try (Operation operation = operation()) {
+      assertThat(operation.plan().steps())
+          .extracting(it -> it.what().code().name())
+          .containsExactly("FIND_ROOM", "TAKE_VOTE", "RENEW", "RETURN_VOTE");
+    }
+    assertThat(fixture.api().requests())
+        .allMatch(it -> it.startsWith("GET") || it.contains("data-db-2-trial"));
+  }
+
+  private void automate() {
+    isAutomatic = true;
+    set.set.annotations().put(MaintenanceAnnotations.SPREAD, "true");
+  }
+
+  private Operation operation() {
+    return new Operation(
+        () -> new SpreadProcedure(set, fixture.patches(), () -> set.now, isAutomatic));
+  }
+
+  private List<StepResult> run() {
+    return ProcedureFixture.results(operation());
+  }
+
+  private void interruptAfter(int steps) {
+    try (Operation operation = operation()) {
+      for (int i = 0; i < steps; i++) {
+        assertThat(operation.step()).isNotEqualTo(DONE);
+      }
+    }
+  }
+
+  private void interruptOnceTheVoteIsHeld() {
+    try (Operation operation = operation()) {
+      while (!set.set.annotations().has("setkeeper.io/member-2")) {
+        assertThat(operation.step())
+            .isNotInstanceOfAny(StepResult.Done.class, StepResult.Blocked.class);
+      }
+    }
+  }
+
+  /** Why a run fails. It must not delete anything of a member, or leave a placeholder. */
+  private StepReason obstacle() {
+    StepResult last = run().getLast();
+    assertThat(deleted()).isEmpty();
+    assertThat(set.placeholders()).isEmpty();
+    assertThat(last).isInstanceOf(StepResult.Blocked.class);
+    return ((StepResult.Blocked) last).why();
+  }
+
+  private List<String> deleted() {
+    return fixture.requests("DELETE").stream()
+        .map(it -> it.split(" ", -1)[1].replaceFirst(".*/", ""))
+        .filter(it -> !it.contains("-spread-"))
+        .toList();
+  }
+}
