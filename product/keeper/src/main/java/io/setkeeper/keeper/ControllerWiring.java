@@ -382,7 +382,10 @@ record ControllerWiring(
             () -> shared.cluster().hasBackup(settings.pod()),
             inUse -> shared.mongods().endBackupLock(settings.ownMongod(), inUse)),
         (_, _) -> expectBackups(shared.cluster()),
-        new SeedResponder(shared.mongods().seedRequests(settings.ownMongod()), policy()),
+        new SeedResponder(
+            shared.mongods().seedRequests(settings.ownMongod()),
+            policy(),
+            shared.cluster()::objects),
         foreignMembers,
         new BackupEvents(backups::latest, shared.setEvents()::record, clock));
   }

@@ -1,6 +1,7 @@
 package io.setkeeper.mongodb;
 
 import com.mongodb.MongoException;
+import io.setkeeper.core.backup.FileOptions;
 import io.setkeeper.core.backup.SeedAnswer;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Pod;
@@ -28,6 +29,7 @@ public record SeedRequests(BackupLock.Member member) {
   /** The collection in {@code local}. */
   public static final String COLLECTION = "setkeeper.seed";
 
+  private static final String OPTIONS = "options";
   private static final int MAX_MILLIS = 500;
 
   /** Makes a request. Repeating it for the same pod UID keeps the answer. */
@@ -39,6 +41,11 @@ public record SeedRequests(BackupLock.Member member) {
   /** The sidecar's latest answer; empty until there is one. */
   public Optional<SeedAnswer> answer(String pod) {
     return find(id(pod)).flatMap(SeedRequests::answerIn);
+  }
+
+  /** The options of the pod's mongod, as the sidecar has added them to its permission. */
+  public FileOptions options(String pod) {
+    return FileOptions.parse(find(id(pod)).flatMap(it -> Replies.text(it, OPTIONS)).orElse(""));
   }
 
   public void withdraw(String pod) {
@@ -55,26 +62,28 @@ public record SeedRequests(BackupLock.Member member) {
    *
    * @param decide is given the {@code _id}s of the members with {@code buildIndexes: false}
    */
-  public void reply(Pod pod, Function<Set<Integer>, Optional<SeedAnswer>> decide) {
+  public void reply(
+      Pod pod, FileOptions options, Function<Set<Integer>, Optional<SeedAnswer>> decide) {
     try {
-      decide.apply(membersWithoutIndexes()).ifPresent(answer -> store(pod, answer));
+      decide.apply(membersWithoutIndexes()).ifPresent(answer -> store(pod, answer, options));
     } catch (MongoException e) {
       // The next pass tries again.
     }
   }
 
-  private void store(Pod pod, SeedAnswer answer) {
-    if (answer(pod.name()).equals(Optional.of(answer))) {
-      return;
-    }
+  private void store(Pod pod, SeedAnswer answer, FileOptions options) {
     BsonDocument answered =
         switch (answer) {
           case SeedAnswer.Granted(HostPort host) ->
-              request(pod).append("host", new BsonString(host.toString()));
+              request(pod)
+                  .append("host", new BsonString(host.toString()))
+                  .append(OPTIONS, new BsonString(options.text()));
           case SeedAnswer.Refused(String why) ->
               request(pod).append("refusal", new BsonString(why));
         };
-    update(request(pod), answered, false);
+    if (!find(id(pod.name())).equals(Optional.of(answered))) {
+      update(request(pod), answered, false);
+    }
   }
 
   private Set<Integer> membersWithoutIndexes() {

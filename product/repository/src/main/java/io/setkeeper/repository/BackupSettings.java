@@ -1,6 +1,7 @@
 package io.setkeeper.repository;
 
 import io.setkeeper.core.backup.ArchiveInterval;
+import io.setkeeper.core.backup.FileOptions;
 import io.setkeeper.core.backup.PauseWritesSetting;
 import io.setkeeper.core.backup.RestoreTestSetting;
 import io.setkeeper.core.backup.Retention;
@@ -35,6 +36,9 @@ public record BackupSettings(Map<String, String> environment) {
 
   /** The directory of its data. */
   public static final String DATA = "SETKEEPER_BACKUP_DATA";
+
+  /** The user who gets the files that root seeds or restores. */
+  public static final String DATA_OWNER = "SETKEEPER_BACKUP_DATA_OWNER";
 
   /** The program that reads copies of this directory: a mongod of the same version. */
   public static final String PROGRAM = "SETKEEPER_BACKUP_PROGRAM";
@@ -151,6 +155,17 @@ public record BackupSettings(Map<String, String> environment) {
 
   public Path data() {
     return Path.of(value(DATA, USUAL_DATA));
+  }
+
+  /** By default, the user of the official image. A sandbox starts all processes as one user. */
+  public Optional<String> dataOwner() {
+    return Optional.of(value(DATA_OWNER, Installation.isInContainer() ? "mongodb" : ""))
+        .filter(it -> !it.isEmpty());
+  }
+
+  /** The options of a restored member. An older CLI does not pass them. */
+  public FileOptions fileOptions() {
+    return FileOptions.parse(value(RestoreProtocol.FILE_OPTIONS, ""));
   }
 
   /** The mongod that opens base backups. By default, it is the one on the PATH. */

@@ -24,6 +24,9 @@ public final class RestoreProtocol {
    */
   public static final String STAGING = "SETKEEPER_RESTORE_STAGING";
 
+  /** The variable with the members' {@link io.setkeeper.core.backup.FileOptions}. */
+  public static final String FILE_OPTIONS = "SETKEEPER_RESTORE_FILE_OPTIONS";
+
   /** The line with which the first member says that the others can restore their volumes too. */
   public static final String ALL_MEMBERS = "Restore scope: ALL_MEMBERS";
 

@@ -48,6 +48,8 @@ public enum Need {
   DPKG("dpkg on the PATH"),
   /** A GlusterFS server, and the right to mount its volumes. */
   GLUSTERFS("root, /dev/fuse and glusterd, which Debian's package glusterfs-server has"),
+  /** Only root can give a file to another user. */
+  ROOT("root"),
   /** The right to create a mount namespace, to mount in it and to enter it. */
   MOUNT_NAMESPACE("root, nsenter and the right to mount in a namespace of its own");
 
@@ -91,6 +93,7 @@ public enum Need {
       case GLUSTERFS ->
           in(Stream.of("/usr/sbin", "/usr/local/sbin"), "glusterd")
               .filter(_ -> isRoot() && Files.exists(Path.of("/dev/fuse")));
+      case ROOT -> onPath("chown").filter(_ -> isRoot());
       case MOUNT_NAMESPACE -> onPath("nsenter").filter(_ -> isRoot() && mayMount());
     };
   }

@@ -7,6 +7,7 @@ import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoCollection;
 import io.setkeeper.backup.mongod.ServerLauncher.Access;
 import io.setkeeper.backup.task.AbortedException;
+import io.setkeeper.core.backup.FileOptions;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.system.DurationText;
 import io.setkeeper.system.Poll;
@@ -28,8 +29,8 @@ import org.bson.BsonInt32;
 /**
  * A mongod on a copy of a member's files. Only this process can use it: see {@link ServerLauncher}.
  *
- * <p>It never gets the member's options. Without a role, it does not contact the cluster that the
- * files of a shard or of a config server name.
+ * <p>Of the member's options, it gets only the {@link FileOptions}. Without a role, it does not
+ * contact the cluster that the files of a shard or of a config server name.
  *
  * <p>A {@link Watchdog} limits every wait for it.
  */
@@ -63,8 +64,14 @@ public final class CloneMongod implements AutoCloseable {
    */
   public static CloneMongod alone(Path program, Path files, Supervision supervision)
       throws InterruptedException {
-    return launch(
-            program, files, freePort(), List.of(), CacheSize.SMALLEST, supervision, Access.KEY_ONLY)
+    return alone(program, files, FileOptions.UNKNOWN, supervision);
+  }
+
+  /** The same for a mongod that may create collections or indexes for a member. */
+  static CloneMongod alone(Path program, Path files, FileOptions options, Supervision limits)
+      throws InterruptedException {
+    List<String> more = options.arguments();
+    return launch(program, files, freePort(), more, CacheSize.SMALLEST, limits, Access.KEY_ONLY)
         .answering();
   }
 

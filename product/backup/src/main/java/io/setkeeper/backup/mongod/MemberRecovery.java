@@ -9,8 +9,10 @@ import com.mongodb.client.model.Updates;
 import io.setkeeper.backup.mongod.ServerLauncher.Access;
 import io.setkeeper.backup.oplog.Entries;
 import io.setkeeper.backup.oplog.LaterEntries;
+import io.setkeeper.core.backup.OplogLimit;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.OpTime;
+import io.setkeeper.core.state.SizeText;
 import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.system.Poll;
@@ -104,7 +106,7 @@ public record MemberRecovery(
         if (set.use() == RestoredSet.Use.READ_ONLY) {
           primary.stop();
         } else {
-          stopAndTrim(restoration, primary, replay.last());
+          stopAndTrim(replay, primary);
         }
       } catch (MongoException e) {
         primary.checkProgress();
@@ -112,7 +114,7 @@ public record MemberRecovery(
       }
     }
     if (!isFinished) {
-      finishStandalone(config, _ -> {});
+      finishStandalone(replay, config, _ -> {});
     }
   }
 
@@ -124,6 +126,7 @@ public record MemberRecovery(
   public OpTime further(OpTime copied, LaterEntries later) throws InterruptedException {
     Replay replay = replayAsSecondary(restoration, copied, later, this::checkKind);
     finishStandalone(
+        replay,
         set.config(replay.original(), replay.last()),
         alone -> {
           checkKind(alone);
@@ -157,7 +160,7 @@ public record MemberRecovery(
         if (IndexBuilds.exist(secondary)) {
           throw new InitialSyncNeeded("an index build was in progress at the target time");
         }
-        stopAndTrim(restoration, secondary, replay.last());
+        stopAndTrim(replay, secondary);
       }
       return replay;
     } catch (IOException e) {
@@ -207,21 +210,37 @@ public record MemberRecovery(
   }
 
   /** The oplog's file does not shrink by itself. One within its cap stays, for change streams. */
-  private static void stopAndTrim(Restoration restoration, CloneMongod member, OpTime last)
-      throws InterruptedException {
+  private static void stopAndTrim(Replay replay, CloneMongod member) throws InterruptedException {
+    Restoration restoration = replay.of();
+    fitOplog(restoration, member);
     boolean isTooLarge = OplogTrim.exceedsCap(member);
     member.stop();
     if (isTooLarge) {
       restoration.supervision().tell("Trimming the oplog");
-      new ShortOplog(restoration.program(), restoration.files(), restoration.supervision())
-          .make(Optional.of(last));
+      restoration.shortOplog().make(Optional.of(replay.last()));
     }
   }
 
-  private void finishStandalone(BsonDocument config, Consumer<CloneMongod> before)
+  /** After the replay, so that a lower limit deletes no entry that is still to be applied. */
+  private static void fitOplog(Restoration restoration, CloneMongod member) {
+    OplogLimit limit = OplogTrim.limit(member, restoration.files());
+    long size = limit.possible(restoration.options());
+    if (size == limit.present()) {
+      return;
+    }
+    var _ =
+        member.run(
+            "admin", BsonDocument.parse("{replSetResizeOplog: 1, size: %s.0}".formatted(size)));
+    restoration
+        .supervision()
+        .tell(
+            "Changed the oplog's size limit from %s to %s"
+                .formatted(SizeText.of(limit.present() << 20), SizeText.of(size << 20)));
+  }
+
+  private void finishStandalone(Replay replay, BsonDocument config, Consumer<CloneMongod> before)
       throws InterruptedException {
-    try (CloneMongod alone =
-        CloneMongod.alone(restoration.program(), restoration.files(), restoration.supervision())) {
+    try (CloneMongod alone = replay.of().open()) {
       try {
         before.accept(alone);
         cluster.ifPresent(it -> it.check(alone));

@@ -5,7 +5,9 @@ import com.mongodb.client.MongoCollection;
 import com.mongodb.client.MongoCursor;
 import com.mongodb.client.model.Filters;
 import com.mongodb.client.model.Sorts;
+import io.setkeeper.backup.disk.DiskSpace;
 import io.setkeeper.backup.oplog.Entries;
+import io.setkeeper.core.backup.OplogLimit;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.system.Poll;
@@ -64,6 +66,16 @@ final class OplogTrim {
     return stats.getNumber("storageSize").longValue() > stats.getNumber("maxSize").longValue();
   }
 
+  /** The oplog's cap, and the space for it on the volume of the files. */
+  static OplogLimit limit(CloneMongod mongod, Path files) {
+    BsonDocument stats = stats(mongod);
+    long free = DiskSpace.ofProcess().whole().room(files);
+    return new OplogLimit(
+        stats.getNumber("maxSize").longValue() >> 20,
+        (free + DiskSpace.used(files)) >> 20,
+        (free + stats.getNumber("storageSize").longValue()) >> 20);
+  }
+
   private static BsonDocument stats(CloneMongod mongod) {
     return mongod.run(LOCAL, new BsonDocument("collStats", new BsonString(OPLOG)));
   }
@@ -85,6 +97,14 @@ final class OplogTrim {
       replace(first.get(), files);
     } else {
       deleteAndCompact(first.get(), release);
+    }
+  }
+
+  /** Writes all entries into a new oplog, if they are few and the release can replace one. */
+  void rewrite(MongoVersion release, Path files) throws InterruptedException {
+    RawBsonDocument oldest = entries.find().first();
+    if (oldest != null && release.isSince(8, 0)) {
+      replace(oldest.getTimestamp("ts"), files);
     }
   }
 

@@ -95,6 +95,7 @@ record Replay(
   private Optional<CloneMongod> attempt(Role role, Access access, CacheSize cache)
       throws InterruptedException {
     List<String> options = new ArrayList<>(List.of("--replSet=" + set(), RecoveryLog.VERBOSITY));
+    options.addAll(of.options().arguments());
     if (role == Role.SECONDARY) {
       options.add(KEEP_UNCOMMITTED);
     }

@@ -6,6 +6,7 @@ import io.setkeeper.backup.oplog.Entries;
 import io.setkeeper.backup.oplog.LaterEntries;
 import io.setkeeper.backup.oplog.RestoreScope;
 import io.setkeeper.backup.task.FailureReason;
+import io.setkeeper.core.backup.FileOptions;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.mongodb.BackupLock;
@@ -29,14 +30,20 @@ import org.bson.RawBsonDocument;
  *
  * @param program the mongod
  * @param files the directory with the copied files, which are changed
+ * @param options those of the member that gets the files. The files supply unknown ones.
  */
 public record Restoration(
-    Path program, Path files, Supervision supervision, ReplayMode mode, RestoreScope scope) {
+    Path program,
+    Path files,
+    Supervision supervision,
+    ReplayMode mode,
+    RestoreScope scope,
+    FileOptions options) {
   private static final String CONFIGS = "system.replset";
 
   /** The recovery of a restore test, whose progress goes to the log. */
   public Restoration(Path program, Path files, ReplayMode mode) {
-    this(program, files, Supervision.logging(), mode, RestoreScope.ALL);
+    this(program, files, Supervision.logging(), mode, RestoreScope.ALL, FileOptions.UNKNOWN);
   }
 
   /**
@@ -80,39 +87,78 @@ public record Restoration(
       int port,
       BiFunction<CloneMongod, BsonDocument, BsonDocument> setUp)
       throws InterruptedException {
-    try (CloneMongod alone = CloneMongod.alone(program, files, supervision)) {
-      try {
-        BsonDocument old = alone.collection("local", CONFIGS).find().first();
-        if (old == null) {
-          throw new BackupFailure("the base backup contains no replica set configuration");
-        }
-        BsonDocument config = setUp.apply(alone, old);
-        LocalOplog oplog = new LocalOplog(alone);
-        oplog.open(copied);
-        long unapplied = oplog.countAfterCheckpoint();
-        AtomicLong added = new AtomicLong();
-        OpTime last =
-            scope
-                .filter(withProgress(later), new DeferredIndexes(alone.client())::add)
-                .read(
-                    copied,
-                    entry -> {
-                      oplog.add(entry);
-                      added.incrementAndGet();
-                    });
-        oplog.flush();
-        new BackupLock(alone::run).deleteMark();
-        // They are those of the original's member.
-        alone.collection("local", RollbackProbe.COLLECTION).deleteMany(new BsonDocument());
-        store(alone, config);
-        Replay replay =
-            new Replay(this, old, port, last, unapplied + added.get(), HostMemory.of(alone));
-        alone.stop();
-        return replay;
-      } catch (MongoException e) {
-        alone.checkProgress();
-        throw new BackupFailure("the copied files can't be changed: " + FailureReason.of(e), e);
+    Restoration informed;
+    try (CloneMongod alone = open()) {
+      TableSettings.Sample sample = sample(alone);
+      informed =
+          new Restoration(program, files, supervision, mode, scope, options.or(sample.options()));
+      if (!sample.hasOtherOplog()) {
+        return informed.addEntries(alone, copied, later, port, setUp);
       }
+      alone.stop();
+    }
+    informed.shortOplog().rewrite();
+    try (CloneMongod alone = informed.open()) {
+      return informed.addEntries(alone, copied, later, port, setUp);
+    }
+  }
+
+  /** Starts a standalone mongod on the files. */
+  CloneMongod open() throws InterruptedException {
+    return CloneMongod.alone(program, files, options, supervision);
+  }
+
+  ShortOplog shortOplog() {
+    return new ShortOplog(program, files, supervision, options);
+  }
+
+  private static TableSettings.Sample sample(CloneMongod alone) {
+    try {
+      return new TableSettings(alone).sample();
+    } catch (MongoException e) {
+      alone.checkProgress();
+      throw new BackupFailure("the copied files can't be read: " + FailureReason.of(e), e);
+    }
+  }
+
+  private Replay addEntries(
+      CloneMongod alone,
+      OpTime copied,
+      LaterEntries later,
+      int port,
+      BiFunction<CloneMongod, BsonDocument, BsonDocument> setUp)
+      throws InterruptedException {
+    try {
+      BsonDocument old = alone.collection("local", CONFIGS).find().first();
+      if (old == null) {
+        throw new BackupFailure("the base backup contains no replica set configuration");
+      }
+      BsonDocument config = setUp.apply(alone, old);
+      LocalOplog oplog = new LocalOplog(alone);
+      oplog.open(copied);
+      long unapplied = oplog.countAfterCheckpoint();
+      AtomicLong added = new AtomicLong();
+      OpTime last =
+          scope
+              .filter(withProgress(later), new DeferredIndexes(alone.client())::add)
+              .read(
+                  copied,
+                  entry -> {
+                    oplog.add(entry);
+                    added.incrementAndGet();
+                  });
+      oplog.flush();
+      new BackupLock(alone::run).deleteMark();
+      // They are those of the original's member.
+      alone.collection("local", RollbackProbe.COLLECTION).deleteMany(new BsonDocument());
+      store(alone, config);
+      Replay replay =
+          new Replay(this, old, port, last, unapplied + added.get(), HostMemory.of(alone));
+      alone.stop();
+      return replay;
+    } catch (MongoException e) {
+      alone.checkProgress();
+      throw new BackupFailure("the copied files can't be changed: " + FailureReason.of(e), e);
     }
   }
 

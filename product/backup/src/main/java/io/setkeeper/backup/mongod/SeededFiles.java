@@ -2,10 +2,14 @@ package io.setkeeper.backup.mongod;
 
 import io.setkeeper.backup.oplog.DecidedEntries;
 import io.setkeeper.backup.oplog.LaterEntries;
+import io.setkeeper.core.backup.FileOptions;
+import io.setkeeper.core.backup.OplogLimit;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.mongodb.SeedRequests;
 import io.setkeeper.mongodb.connection.Replies;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.bson.BsonDocument;
 import org.bson.BsonInt64;
@@ -37,17 +41,33 @@ public record SeededFiles(Restoration restoration, CloneMongod alone, OpTime las
   /**
    * Applies entries to a base backup, or to files that this method has recovered before.
    *
-   * @throws InitialSyncNeeded if an index build or a prepared transaction is open at their end
+   * @param isBaseBackup whether this method has not seen the files yet
+   * @throws InitialSyncNeeded if they don't suit the member's options, or if an index build or a
+   *     prepared transaction is open at their end
    */
-  public static SeededFiles recover(Restoration restoration, OpTime from, LaterEntries later)
+  public static SeededFiles recover(
+      Restoration restoration, OpTime from, LaterEntries later, boolean isBaseBackup)
       throws InterruptedException {
+    Consumer<CloneMongod> check = isBaseBackup ? it -> checkOptions(restoration, it) : _ -> {};
     OpTime last =
-        MemberRecovery.replayAsSecondary(restoration, from, new DecidedEntries(later), _ -> {})
+        MemberRecovery.replayAsSecondary(restoration, from, new DecidedEntries(later), check)
             .last();
-    return new SeededFiles(
-        restoration,
-        CloneMongod.alone(restoration.program(), restoration.files(), restoration.supervision()),
-        last);
+    return new SeededFiles(restoration, restoration.open(), last);
+  }
+
+  /** A user who has changed an option replaces the members to apply it to their data. */
+  private static void checkOptions(Restoration restoration, CloneMongod alone) {
+    FileOptions options = restoration.options();
+    Optional<String> mismatch = new TableSettings(alone).mismatch(options);
+    if (mismatch.isPresent()) {
+      throw new InitialSyncNeeded(
+          "the base backup does not match mongod's options: " + mismatch.get());
+    }
+    OplogLimit limit = OplogTrim.limit(alone, restoration.files());
+    if (limit.possible(options) != limit.wanted(options)) {
+      throw new InitialSyncNeeded(
+          "the base backup's oplog can't be resized to --oplogSize=" + limit.wanted(options));
+    }
   }
 
   /**

@@ -3,6 +3,7 @@ package io.setkeeper.backup.mongod;
 import com.mongodb.MongoException;
 import io.setkeeper.backup.oplog.Entries;
 import io.setkeeper.backup.task.FailureReason;
+import io.setkeeper.core.backup.FileOptions;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.repository.BackupFailure;
@@ -17,10 +18,20 @@ import java.util.Optional;
  *
  * @param program the mongod
  * @param files files that no mongod has open, with or without a journal
+ * @param options those for an oplog that is written again
  */
-public record ShortOplog(Path program, Path files, Supervision supervision) {
+public record ShortOplog(Path program, Path files, Supervision supervision, FileOptions options) {
   /** What the files do not need after a clean stop. */
   private static final List<String> LEFT_OUT = List.of("journal", "diagnostic.data", "mongod.lock");
+
+  private interface Change {
+    void apply(OplogTrim oplog, MongoVersion release) throws InterruptedException;
+  }
+
+  /** The files of a base backup. A recovery gives their oplog the member's options. */
+  public ShortOplog(Path program, Path files, Supervision supervision) {
+    this(program, files, supervision, FileOptions.UNKNOWN);
+  }
 
   /**
    * Shortens the oplog if this release of mongod can. If only that fails, the files are usable with
@@ -38,6 +49,15 @@ public record ShortOplog(Path program, Path files, Supervision supervision) {
    * @param restored the last restored entry, which stays with all that follow it
    */
   void make(Optional<OpTime> restored) throws InterruptedException {
+    change((oplog, release) -> oplog.run(release, files, restored.map(Entries::timestamp)));
+  }
+
+  /** Writes an oplog that is short already again, with the options. */
+  void rewrite() throws InterruptedException {
+    change((oplog, release) -> oplog.rewrite(release, files));
+  }
+
+  private void change(Change change) throws InterruptedException {
     Optional<MongoVersion> release = Versions.release(program).filter(OplogTrim::isPossible);
     if (release.isEmpty()) {
       return;
@@ -45,7 +65,7 @@ public record ShortOplog(Path program, Path files, Supervision supervision) {
     Optional<String> failure = Optional.empty();
     try (CloneMongod alone = open()) {
       try {
-        new OplogTrim(alone).run(release.get(), files, restored.map(Entries::timestamp));
+        change.apply(new OplogTrim(alone), release.get());
         alone.stop();
       } catch (MongoException | BackupFailure e) {
         failure = Optional.of(FailureReason.of(e));
@@ -68,6 +88,6 @@ public record ShortOplog(Path program, Path files, Supervision supervision) {
   }
 
   private CloneMongod open() throws InterruptedException {
-    return CloneMongod.alone(program, files, supervision);
+    return CloneMongod.alone(program, files, options, supervision);
   }
 }

@@ -1,18 +1,17 @@
 package io.setkeeper.backup.mongod;
 
 import com.mongodb.client.MongoClient;
+import io.setkeeper.core.backup.FileOptions;
 import java.util.Optional;
 import org.bson.BsonBoolean;
 import org.bson.BsonDocument;
 import org.bson.BsonInt32;
 import org.bson.BsonNull;
+import org.bson.BsonNumber;
 import org.bson.BsonString;
 import org.bson.BsonValue;
 
-/**
- * The options of a mongod whose files can't be copied. Another mongod opens the files only if it
- * has the same options.
- */
+/** The options of a running mongod that matter for a copy of its files. */
 public final class StorageOptions {
   private StorageOptions() {}
 
@@ -37,12 +36,12 @@ public final class StorageOptions {
    * @param parsed what {@code getCmdLineOpts} returns in the field of this name
    */
   public static Optional<String> obstacle(BsonDocument parsed) {
-    if (isOn(at(parsed, "storage", "directoryPerDB"))) {
-      return Optional.of("its mongod has the option --directoryperdb");
-    }
-    return isOn(at(parsed, "storage", "wiredTiger", "engineConfig", "directoryForIndexes"))
-        ? Optional.of("its mongod has the option --wiredTigerDirectoryForIndexes")
-        : Optional.empty();
+    return files(parsed).layout().map("its mongod has the option "::concat);
+  }
+
+  /** The options that decide which files the mongod creates. */
+  public static FileOptions files(BsonDocument parsed) {
+    return FileOptions.of(it -> text(at(parsed, it.entry().split("\\.", -1))), true);
   }
 
   private static BsonValue at(BsonDocument parsed, String... path) {
@@ -53,7 +52,12 @@ public final class StorageOptions {
     return value;
   }
 
-  private static boolean isOn(BsonValue option) {
-    return option.equals(BsonBoolean.TRUE) || option.equals(new BsonString("true"));
+  private static Optional<String> text(BsonValue option) {
+    return switch (option) {
+      case BsonString text -> Optional.of(text.getValue());
+      case BsonBoolean flag -> Optional.of(Boolean.toString(flag.getValue()));
+      case BsonNumber number -> Optional.of(Long.toString(number.longValue()));
+      default -> Optional.empty();
+    };
   }
 }

@@ -1,6 +1,7 @@
 package io.setkeeper.backup.restore;
 
 import com.mongodb.MongoException;
+import io.setkeeper.backup.disk.DataOwner;
 import io.setkeeper.backup.mongod.InitialSyncNeeded;
 import io.setkeeper.backup.mongod.ReplayMode;
 import io.setkeeper.backup.oplog.RestoreScope;
@@ -14,6 +15,7 @@ import io.setkeeper.repository.sharding.ClusterAddresses;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -108,10 +110,17 @@ public record RestoreJob(BackupSettings settings, Path work, Consumer<String> ou
   /** Leaves no files after a failure. They are incomplete, or have another cluster's addresses. */
   private void fill(RestoredMembers members, RestoredVolume volume)
       throws IOException, InterruptedException {
+    Optional<String> option = settings.fileOptions().incompatible();
+    if (option.isPresent()) {
+      throw new BackupFailure(
+          "mongod can't open restored files with the option %s. Remove it from the StatefulSet, and restore again"
+              .formatted(option.get()));
+    }
     ReplayMode mode = ReplayMode.ofRestore(volume.isUnfinished());
     volume.begin();
     try {
       new VolumeRestore(settings, members, mode, RestoreScope.ALL, work, out).run();
+      DataOwner.of(settings).takeOver(settings.data());
     } catch (BackupFailure | InitialSyncNeeded e) {
       volume.clear();
       throw e;

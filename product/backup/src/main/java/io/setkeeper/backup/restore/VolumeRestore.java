@@ -154,7 +154,12 @@ record VolumeRestore(
       throws InterruptedException {
     Restoration restoration =
         new Restoration(
-            settings.program(), settings.data(), Supervision.telling(out), mode, replayed);
+            settings.program(),
+            settings.data(),
+            Supervision.telling(out),
+            mode,
+            replayed,
+            settings.fileOptions());
     OpTime copied = fetched.plan().copy().at();
     Optional<ClusterRewrite> cluster =
         ClusterAddresses.in(settings.environment())

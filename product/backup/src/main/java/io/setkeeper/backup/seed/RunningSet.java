@@ -11,8 +11,10 @@ import com.mongodb.client.model.Sorts;
 import io.setkeeper.backup.mongod.Collections;
 import io.setkeeper.backup.mongod.InitialSyncNeeded;
 import io.setkeeper.backup.mongod.SeededFiles;
+import io.setkeeper.backup.mongod.StorageOptions;
 import io.setkeeper.backup.mongod.Versions;
 import io.setkeeper.backup.oplog.Entries;
+import io.setkeeper.core.backup.FileOptions;
 import io.setkeeper.core.backup.SeedAnswer;
 import io.setkeeper.core.backup.SeedSafety;
 import io.setkeeper.core.state.HostPort;
@@ -139,6 +141,19 @@ final class RunningSet implements AutoCloseable {
     Optional<SeedAnswer> request(BackupSettings settings) {
       requests().ask(settings.pod(), settings.required("SETKEEPER_SEED_UID"));
       return requests().answer(settings.pod());
+    }
+
+    /**
+     * The options of this pod's mongod. The sidecar reads them from the pod. If it can't, as with a
+     * config file, or is too old, those of the running sibling stand in.
+     */
+    FileOptions fileOptions(BackupSettings settings) {
+      if (request(settings).isEmpty()) {
+        throw new InitialSyncNeeded("no sidecar has answered its request");
+      }
+      return requests()
+          .options(settings.pod())
+          .or(StorageOptions.files(StorageOptions.of(client(sibling))));
     }
 
     String replicaSetId() {

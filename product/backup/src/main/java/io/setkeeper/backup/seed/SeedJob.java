@@ -43,7 +43,7 @@ public record SeedJob(BackupSettings settings, Path work, Consumer<String> out) 
 
   /** Seeds the volume if it is empty, and the StatefulSet has a replica set. */
   public void run() throws InterruptedException {
-    SeedVolume volume = new SeedVolume(settings.data());
+    SeedVolume volume = SeedVolume.of(settings);
     try {
       if (volume.open() && !settings.value("SETKEEPER_SEED_RECORD", "").isEmpty()) {
         String result = seed(this::siblings).line();
@@ -62,7 +62,7 @@ public record SeedJob(BackupSettings settings, Path work, Consumer<String> out) 
   /** Fills the empty volume, or leaves it empty. */
   SeedReport seed(Supplier<List<HostPort>> siblings) throws IOException, InterruptedException {
     Instant begun = Instant.now();
-    SeedVolume volume = new SeedVolume(settings.data());
+    SeedVolume volume = SeedVolume.of(settings);
     try (RunningSet set = new RunningSet(siblings.get(), settings.access());
         Closeable _ = () -> FileTree.delete(scratch())) {
       prepare(set, volume.begin());

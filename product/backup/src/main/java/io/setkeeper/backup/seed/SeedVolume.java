@@ -1,8 +1,10 @@
 package io.setkeeper.backup.seed;
 
 import io.setkeeper.backup.disk.DataFiles;
+import io.setkeeper.backup.disk.DataOwner;
 import io.setkeeper.backup.restore.RestoredVolume;
 import io.setkeeper.repository.BackupFailure;
+import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.system.FileTree;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -21,9 +23,13 @@ import java.util.stream.Stream;
  * files are complete and durable, one rename says so, and they are moved up. The next start
  * finishes that move, unless a mongod has meanwhile created files of its own.
  */
-record SeedVolume(Path data) {
+record SeedVolume(Path data, DataOwner owner) {
   /** The file that is moved last. mongod creates it if it is missing. */
   private static final String METADATA = "WiredTiger.turtle";
+
+  static SeedVolume of(BackupSettings settings) {
+    return new SeedVolume(settings.data(), DataOwner.of(settings));
+  }
 
   /** The directory in which the files are prepared. */
   Path files() {
@@ -91,6 +97,9 @@ record SeedVolume(Path data) {
         Files.move(file, data.resolve(file.getFileName()));
       }
     }
+    // Before the last move, so that the next start finishes this too.
+    owner.takeOver(data);
+    owner.takeOver(complete());
     force(data);
     Files.move(complete().resolve(METADATA), data.resolve(METADATA));
     force(data);

@@ -12,6 +12,7 @@ import io.setkeeper.backup.restore.FetchedBackup;
 import io.setkeeper.backup.restore.RestoreProgress;
 import io.setkeeper.backup.restore.RestoreSpace;
 import io.setkeeper.backup.restore.SpaceWatch;
+import io.setkeeper.core.backup.FileOptions;
 import io.setkeeper.core.backup.SeedAnswer;
 import io.setkeeper.core.backup.SeedReport;
 import io.setkeeper.core.state.HostPort;
@@ -60,7 +61,7 @@ final class Seeding {
     this.settings = settings;
     this.work = work;
     this.set = set;
-    this.volume = new SeedVolume(settings.data());
+    this.volume = SeedVolume.of(settings);
     this.out = out;
     this.repository =
         new Repository(settings.environment(), settings.of(), work.resolve("restic"))
@@ -74,6 +75,11 @@ final class Seeding {
    * @throws InitialSyncNeeded if the backups are unsuitable
    */
   void run(HostPort self, long bytes, ReplayMode mode) throws InterruptedException {
+    FileOptions options = set.retry(RunningSet.PATIENCE, it -> it.fileOptions(settings));
+    if (options.incompatible().isPresent()) {
+      throw new InitialSyncNeeded(
+          "its mongod can't open a base backup with the option " + options.incompatible().get());
+    }
     Backups backups = repository.list();
     RunningSet.Primary primary = set.retry(RunningSet.PATIENCE, it -> it);
     SeedPlan plan =
@@ -109,7 +115,8 @@ final class Seeding {
                         volume.files(),
                         Supervision.telling(out),
                         mode,
-                        RestoreScope.ALL));
+                        RestoreScope.ALL,
+                        options));
               },
               new PrimaryCheck(this::obstacle, Instant::now));
     }
@@ -134,7 +141,8 @@ final class Seeding {
     RecoveryPlan next = plan.after(plan.base().at(), repository.list());
     for (int round = 1; ; round++) {
       begin("applying the archived oplog");
-      try (SeededFiles files = SeededFiles.recover(restoration, next.copy().at(), parts(next))) {
+      try (SeededFiles files =
+          SeededFiles.recover(restoration, next.copy().at(), parts(next), round == 1)) {
         begin("checking the collections");
         if (round == 1 && !plan.isTested()) {
           restoration.validate(files.alone());

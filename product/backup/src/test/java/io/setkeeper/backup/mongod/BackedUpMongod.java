@@ -51,20 +51,22 @@ public final class BackedUpMongod implements AutoCloseable {
   }
 
   /** Starts a member that splits a transaction into oplog entries of this many operations. */
-  BackedUpMongod(Path directory, int operationsPerEntry) throws IOException, InterruptedException {
+  BackedUpMongod(Path directory, int operationsPerEntry, String... more)
+      throws IOException, InterruptedException {
     this.directory = directory;
     repository = new Repository(environment(), OF, directory.resolve("restic"));
     repository.create();
     int port = ClosedPort.free();
     Path files = Files.createDirectories(directory.resolve("member"));
-    List<String> options =
+    List<String> options = new ArrayList<>(List.of(more));
+    options.addAll(
         List.of(
             "--replSet=rs0",
             "--oplogSize=20",
             "--oplogMinRetentionHours=1",
             "--setParameter=maxNumberOfTransactionOperationsInSingleOplogEntry="
                 + operationsPerEntry,
-            "--setParameter=enableTestCommands=1");
+            "--setParameter=enableTestCommands=1"));
     mongod =
         CloneMongod.launch(
             Need.MONGOD.program(),
@@ -253,6 +255,17 @@ public final class BackedUpMongod implements AutoCloseable {
       alone.stop();
       return count > 0;
     }
+  }
+
+  /** The users who own the files in a directory. */
+  public static List<String> owners(Path files) throws IOException {
+    List<String> owners = new ArrayList<>();
+    try (Stream<Path> all = Files.walk(files)) {
+      for (Path file : all.skip(1).toList()) {
+        owners.add(Files.getOwner(file).getName());
+      }
+    }
+    return owners;
   }
 
   /** Makes the snapshots those of format 1, whose tags do not say their size. */

@@ -54,21 +54,18 @@ public final class BareServer implements AutoCloseable {
   }
 
   /** Starts the only member of the set that is named like its directory. */
-  public static BareServer mongod(Path program, Path files, int port, String role)
+  public static BareServer mongod(Path program, Path files, int port, String... more)
       throws IOException {
-    return new BareServer(
-        program,
-        files,
-        port,
-        "__system:" + KEY + "@HOST/local",
+    List<String> options = new ArrayList<>(List.of(more));
+    options.addAll(
         List.of(
-            role,
             "--dbpath=" + files,
             "--replSet=" + files.getFileName(),
             "--oplogSize=100",
             "--wiredTigerCacheSizeGB=0.25",
             "--setParameter=periodicNoopIntervalSecs=1",
             "--setParameter=shutdownTimeoutMillisForSignaledShutdown=0"));
+    return new BareServer(program, files, port, "__system:" + KEY + "@HOST/local", options);
   }
 
   /** Starts the mongos that is beside a mongod. Its client is the user {@code admin}. */
@@ -143,6 +140,19 @@ public final class BareServer implements AutoCloseable {
 
   public BsonDocument ask(String database, String command) {
     return client.getDatabase(database).runCommand(BsonDocument.parse(command), BsonDocument.class);
+  }
+
+  /** The settings with which WiredTiger has created a collection. */
+  public String settings(String database, String collection) {
+    return ask(database, "{collStats: '%s'}".formatted(collection))
+        .getDocument("wiredTiger")
+        .getString("creationString")
+        .getValue();
+  }
+
+  /** The oplog's size limit in MiB. */
+  public long oplogLimit() {
+    return ask("local", "{collStats: 'oplog.rs'}").getNumber("maxSize").longValue() >> 20;
   }
 
   public OpTime newest() {

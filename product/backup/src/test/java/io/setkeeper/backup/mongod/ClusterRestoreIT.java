@@ -155,6 +155,8 @@ class ClusterRestoreIT {
     patiently().until(() -> newA.notes("migrationCoordinators", "{}").isEmpty());
     assertThat(newB.client().getDatabase("bank").getCollection("accounts").estimatedDocumentCount())
         .isEqualTo(50);
+    assertThat(newB.settings("bank", "accounts")).contains("block_compressor=zstd");
+    assertThat(List.of(newConfig, newA, newB)).map(BareServer::oplogLimit).containsOnly(995L);
     assertThat(newConfig.notes("shards", "{draining: {$ne: true}}"))
         .map(it -> it.get("host"))
         .containsExactly(newA.address(), newB.address());
@@ -370,6 +372,9 @@ class ClusterRestoreIT {
             "sidecar",
             "MONGODB_PASSWORD",
             "new"));
+    variables.put(
+        RestoreProtocol.FILE_OPTIONS,
+        "--wiredTigerCollectionBlockCompressor=zstd\ndeclaredOplogSize=995");
     variables.putAll(more);
     new RestoreJob(
             new BackupSettings(variables), Files.createTempDirectory(directory, "work"), said::add)

@@ -145,6 +145,38 @@ class MemberRecoveryIT {
     }
   }
 
+  @Test
+  @Tag("long")
+  @Needs({Need.MONGOD, Need.RESTIC, Need.ROOT})
+  void restoredFilesHaveTheOptionsOfTheMemberOrElseOfTheBackupAndBelongToItsUser()
+      throws Exception {
+    try (BackedUpMongod set =
+        new BackedUpMongod(directory, 1, "--wiredTigerCollectionBlockCompressor=zstd")) {
+      BaseBackup copy = set.saveCopy();
+      OpTime target = set.insert("shop", "orders", "{_id: 'one'}");
+      set.archive(copy.at(), target);
+
+      restore(set, target, FIRST, Map.of(BackupSettings.DATA_OWNER, "nobody"));
+      assertThat(BackedUpMongod.owners(volume(FIRST)))
+          .as("all but the restore's own file")
+          .containsOnlyOnce("root")
+          .contains("nobody");
+      try (BareServer first = start(FIRST, firstPort)) {
+        first.awaitPrimary();
+        assertThat(first.settings("shop", "orders")).contains("block_compressor=zstd");
+        assertThat(first.oplogLimit()).isEqualTo(20);
+
+        String options = "complete\n--wiredTigerCollectionBlockCompressor=zlib\n--oplogSize=995";
+        restore(set, target, SECOND, Map.of(RestoreProtocol.FILE_OPTIONS, options));
+        try (BareServer second = start(SECOND, secondPort)) {
+          second.assertFollows(first);
+          assertThat(second.settings("shop", "orders")).contains("block_compressor=zlib");
+          assertThat(second.oplogLimit()).isEqualTo(995);
+        }
+      }
+    }
+  }
+
   private void assertLeftEmpty(BackedUpMongod set, String reason) {
     assertThat(set.said().getLast()).startsWith(RestoreProtocol.INITIAL_SYNC).endsWith(reason);
     assertThat(volume(SECOND).toFile().list()).containsExactly("setkeeper-restore-id");

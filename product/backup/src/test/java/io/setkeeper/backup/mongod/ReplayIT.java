@@ -10,6 +10,7 @@ import com.mongodb.client.model.Updates;
 import io.setkeeper.backup.oplog.Entries;
 import io.setkeeper.backup.oplog.LaterEntries;
 import io.setkeeper.backup.oplog.RestoreScope;
+import io.setkeeper.core.backup.FileOptions;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.collection.CollectionName;
@@ -176,7 +177,8 @@ class ReplayIT {
           return Entries.position(entries.getLast());
         };
     Restoration restoration =
-        new Restoration(program, files, Supervision.telling(said::add), mode, scope);
+        new Restoration(
+            program, files, Supervision.telling(said::add), mode, scope, FileOptions.UNKNOWN);
     try (CloneMongod restored = restoration.recover(base, later)) {
       restoration.validate(restored);
       Collections.stored(restored.client()).stream()

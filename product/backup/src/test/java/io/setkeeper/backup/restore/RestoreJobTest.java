@@ -37,6 +37,24 @@ class RestoreJobTest {
   }
 
   @Test
+  void aMongodThatCouldNotOpenTheFilesFailsTheRestoreBeforeItBegins() {
+    BackupSettings settings =
+        new BackupSettings(
+            Map.of(
+                "HOSTNAME",
+                "mongo-0",
+                BackupSettings.RESTORE_AS,
+                "mongo-0.mongo:27017",
+                BackupSettings.DATA,
+                directory.toString(),
+                RestoreProtocol.FILE_OPTIONS,
+                "--directoryperdb="));
+
+    assertThatThrownBy(new RestoreJob(settings, directory, _ -> {})::run)
+        .hasMessageContaining("with the option --directoryperdb. Remove it");
+  }
+
+  @Test
   void aNewVolumeOfARestoredSetStaysEmpty() throws Exception {
     Path data = directory.resolve("data");
     List<String> said = new ArrayList<>();

@@ -6,7 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import com.mongodb.client.ClientSession;
 import com.mongodb.client.MongoCollection;
 import io.setkeeper.backup.disk.DataFiles;
+import io.setkeeper.backup.mongod.BackedUpMongod;
 import io.setkeeper.backup.mongod.BareServer;
+import io.setkeeper.backup.mongod.ShortOplog;
+import io.setkeeper.backup.mongod.Supervision;
 import io.setkeeper.backup.mongod.Versions;
 import io.setkeeper.backup.oplog.Entries;
 import io.setkeeper.core.state.HostPort;
@@ -53,6 +56,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(400)
 class SeedJobIT {
   private static final String INDEX_FAIL_POINT = "hangAfterStartingIndexBuildUnlocked";
+  private static final String[] OPTIONS = {
+    "--wiredTigerCollectionBlockCompressor=zstd",
+    "--wiredTigerJournalCompressor=zlib",
+    "--wiredTigerIndexPrefixCompression=false"
+  };
 
   private final Path directory;
   private final Path volume;
@@ -62,6 +70,10 @@ class SeedJobIT {
   private final BareServer primary;
   private final Repository repository;
   private String set = "";
+
+  /** What the sidecar says about the member's options. The primary's supply the others. */
+  private String declared = "";
+
   private OpTime archived = OpTime.NONE;
 
   SeedJobIT(@TempDir Path directory) throws IOException {
@@ -80,7 +92,7 @@ class SeedJobIT {
     variables.put(BackupSettings.PROGRAM, Need.MONGOD.program().toString());
     variables.put(BackupSettings.ALL_MEMBERS_FROM, "0");
     repository = new Repository(Map.copyOf(variables), "shop/mongo", directory.resolve("restic"));
-    primary = BareServer.mongod(Need.MONGOD.program(), directory.resolve("rs0"), port, "--quiet");
+    primary = BareServer.mongod(Need.MONGOD.program(), directory.resolve("rs0"), port, OPTIONS);
   }
 
   @BeforeEach
@@ -90,6 +102,13 @@ class SeedJobIT {
     set = config().getDocument("settings").getObjectId("replicaSetId").getValue().toHexString();
     primary.run("{createUser: 'app', pwd: 'old', roles: []}");
     order(1);
+    var _ = primary.ask("shop", "{create: 'readings', timeseries: {timeField: 'at'}}");
+    String own = "storageEngine: {wiredTiger: {configString: 'block_compressor=zlib'}}";
+    var _ = primary.ask("shop", "{create: 'archive', %s}".formatted(own));
+    var _ =
+        primary.ask(
+            "shop",
+            "{createIndexes: 'orders', indexes: [{key: {at: 1}, name: 'at', %s}]}".formatted(own));
     Path files = directory.resolve("copy");
     archived = primary.copyTo(files);
     Files.createDirectory(files.resolve("rollback"));
@@ -105,7 +124,10 @@ class SeedJobIT {
   }
 
   @Test
-  void theMemberHasTheDataAndTheRotatedPasswordButNotTheIdentityOfTheBackup() throws Exception {
+  void theMemberHasTheDataTheOptionsAndTheRotatedPasswordButNotTheIdentityOfTheBackup()
+      throws Exception {
+    declared = "declaredOplogSize=991";
+    var _ = primary.ask("shop", "{create: 'invoices'}");
     order(1);
     primary.run("{updateUser: 'app', pwd: 'new'}");
     archive();
@@ -123,6 +145,63 @@ class SeedJobIT {
       assertThat(local(member, "replset.initialSyncId"))
           .isNotEqualTo(local(primary, "replset.initialSyncId"));
       assertThat(orders(member).estimatedDocumentCount()).isEqualTo(3);
+      assertThat(member.settings("shop", "invoices")).contains("block_compressor=zstd");
+      assertThat(member.ask("shop", "{collStats: 'invoices'}").toJson())
+          .doesNotContain("prefix_compression=true");
+      assertThat(member.oplogLimit()).isEqualTo(991);
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void theOplogOfATrimmedBackupGetsTheCompressorAndALimitThatFitsTheVolume() throws Exception {
+    primary.run("{replSetResizeOplog: 1, size: 1000000000}");
+    Path files = directory.resolve("trimmed");
+    archived = primary.copyTo(files);
+    new ShortOplog(Need.MONGOD.program(), files, Supervision.logging()).make();
+    var _ = repository.save(files, set, archived, Versions.features(primary.client()));
+    declared = "complete\n" + String.join("\n", OPTIONS);
+
+    assertThat(seed(_ -> {})).startsWith("Seeded from the backup");
+
+    try (BareServer member = start()) {
+      add();
+      member.assertFollows(primary);
+      assertThat(member.settings("local", "oplog.rs")).contains("block_compressor=zstd");
+      assertThat(member.oplogLimit()).isBetween(990L, 50L * 1024);
+    }
+  }
+
+  @Test
+  @Tag("long")
+  @Needs({Need.MONGOD, Need.RESTIC, Need.ROOT})
+  void rootGivesAllFilesToTheUserOfMongod() throws Exception {
+    variables.put(BackupSettings.DATA_OWNER, "nobody");
+
+    assertThat(seed(_ -> {})).startsWith("Seeded from the backup");
+
+    assertThat(BackedUpMongod.owners(volume)).containsOnly("nobody");
+  }
+
+  @Test
+  @Tag("long")
+  void optionsThatTheFilesCantGetMeanAnInitialSync() throws Exception {
+    String mismatch = "the base backup does not match mongod's options: ";
+    Map<String, String> reasons =
+        Map.of(
+            "complete",
+            mismatch + "shop.orders has block_compressor=zstd instead of snappy",
+            "--wiredTigerIndexPrefixCompression=true",
+            mismatch + "the index _id_ of shop.orders has prefix_compression=false instead of true",
+            "--wiredTigerCollectionConfigString=split_pct=80",
+            mismatch + "shop.orders has split_pct=90 instead of 80",
+            "--oplogSize=50",
+            "the base backup's oplog can't be resized to --oplogSize=50",
+            "--directoryperdb=",
+            "its mongod can't open a base backup with the option --directoryperdb");
+    for (Map.Entry<String, String> each : reasons.entrySet()) {
+      declared = each.getKey();
+      assertLeftEmpty(seed(_ -> {}), each.getValue());
     }
   }
 
@@ -257,8 +336,8 @@ class SeedJobIT {
     var _ =
         primary.ask(
             "local",
-            "{insert: '%s', documents: [{_id: 'mongo-1', uid: 'uid', host: '%s'}]}"
-                .formatted(SeedRequests.COLLECTION, self));
+            "{insert: '%s', documents: [{_id: 'mongo-1', uid: 'uid', host: '%s', options: '%s'}]}"
+                .formatted(SeedRequests.COLLECTION, self, declared));
     return new SeedJob(
             new BackupSettings(variables), Files.createTempDirectory(directory, "work"), out)
         .seed(() -> List.of(new HostPort("127.0.0.1", port)))
@@ -300,6 +379,6 @@ class SeedJobIT {
   }
 
   private BareServer start() throws IOException {
-    return BareServer.mongod(Need.MONGOD.program(), volume, self.port(), "--quiet");
+    return BareServer.mongod(Need.MONGOD.program(), volume, self.port(), OPTIONS);
   }
 }

@@ -2,6 +2,7 @@ package io.setkeeper.backup.seed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.backup.disk.DataOwner;
 import io.setkeeper.repository.BackupSettings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,8 +100,17 @@ class SeedVolumeTest {
     assertThat(data.resolve("WiredTiger.turtle")).hasContent("own");
   }
 
+  @Test
+  void anImageWithoutTheUserOfMongodKeepsTheOwner() throws IOException {
+    var _ = prepared();
+
+    new SeedVolume(data, new DataOwner(Optional.of("no-such-user"))).commit();
+
+    assertThat(data.toFile().list()).containsExactlyInAnyOrderElementsOf(FILES);
+  }
+
   private SeedVolume prepared() throws IOException {
-    SeedVolume volume = new SeedVolume(data);
+    SeedVolume volume = new SeedVolume(data, new DataOwner(Optional.empty()));
     var _ = volume.begin();
     for (String name : FILES) {
       Files.writeString(volume.files().resolve(name), "seeded");

@@ -253,6 +253,7 @@ public final class BackupContainer {
     Map<String, ObjectNode> mounts = mountsByPath(container);
     mountsByPath(member.container().tree()).forEach(mounts::replace);
     PodEditor.mounts(container).set(mounts.values());
+    SeedContainer.runAsMongod(container, PodTemplate.of(statefulSet).spec(), member.container());
     if (!hasRestoreTest(container)) {
       raiseMemory(container);
     }

@@ -85,14 +85,21 @@ public final class SeedContainer {
     PodEditor.mounts(seed).items().stream()
         .filter(it -> writable.contains(it.path("name")))
         .forEach(it -> it.remove("readOnly"));
-    // mongod must own the files. If it starts as root, it can use those of any user.
-    int user = user(mongod.tree(), user(pod.spec(), -1));
-    if (user > 0 && user(seed, user(pod.spec(), -1)) != user) {
-      Json.with(seed, SECURITY).put("runAsUser", user);
-    } else if (user < 0 && user(seed, -1) == 0) {
-      Json.with(seed, SECURITY).remove("runAsUser");
-    }
+    runAsMongod(seed, pod.spec(), mongod);
     return seed;
+  }
+
+  /**
+   * Gives the user of mongod to a container that writes its files. If that is root, the program
+   * changes their owner for an entry point that drops root.
+   */
+  static void runAsMongod(ObjectNode writer, JsonNode pod, Container mongod) {
+    int user = user(mongod.tree(), user(pod, -1));
+    if (user > 0 && user(writer, user(pod, -1)) != user) {
+      Json.with(writer, SECURITY).put("runAsUser", user);
+    } else if (user < 0 && user(writer, -1) == 0) {
+      Json.with(writer, SECURITY).remove("runAsUser");
+    }
   }
 
   private static int user(JsonNode owner, int otherwise) {

@@ -23,6 +23,7 @@ import io.setkeeper.manifests.text.Yaml;
 import io.setkeeper.testkit.kubernetes.StrategicMerge;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -103,6 +104,18 @@ class SeedContainerTest {
     Json.with(backup(), "securityContext").put("runAsUser", 0);
 
     assertThat(seed(modernized()).at("/securityContext/runAsUser").asInt()).isEqualTo(1001);
+  }
+
+  @Test
+  void aRestoreRunsAsTheUserOfMongodToo() {
+    Json.with(PodEditor.of(set).spec(), "securityContext").put("runAsUser", 1001);
+    Json.with(backup(), "securityContext").put("runAsUser", 0);
+
+    JsonNode restore =
+        BackupContainer.restoring(
+            "restore", set, PodTemplate.of(set).member().orElseThrow(), Map.of());
+
+    assertThat(restore.at("/securityContext/runAsUser").asInt()).isEqualTo(1001);
   }
 
   @Test

@@ -1,9 +1,11 @@
 package io.setkeeper.restore.common;
 
+import io.setkeeper.core.backup.FileOptions;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.kubernetes.AnnotationReader;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.DeclaredFileOptions;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.pod.BackupContainer;
@@ -59,6 +61,9 @@ public record RestoringContainer(Original from, RestoreRequest request, String n
                 RestoreProtocol.MEMBERS,
                 furtherMembers()));
     PodEditor.env(restore).put(PodEditor.variable(RestoreProtocol.HOSTS, dataBearingHosts()));
+    FileOptions options =
+        DeclaredFileOptions.of(from.statefulSet(), from.template().member().orElseThrow());
+    PodEditor.env(restore).put(PodEditor.variable(RestoreProtocol.FILE_OPTIONS, options.text()));
     restore.putArray("args").add(NAME);
     restore.put("terminationMessagePolicy", "FallbackToLogsOnError");
     keepOwnFiles(restore);

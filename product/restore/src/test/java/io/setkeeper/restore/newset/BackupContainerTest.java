@@ -12,10 +12,12 @@ import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.manifests.template.ConfigMaps;
+import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.MongodOption;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.repository.RestoreProtocol;
 import io.setkeeper.restore.Requests;
 import io.setkeeper.restore.common.Original;
 import io.setkeeper.restore.common.ReferencedObjects;
@@ -198,6 +200,18 @@ class BackupContainerTest {
         .contains(
             "{\"name\":\"SETKEEPER_RESTORE_TO\",\"value\":\"1797516187\"}",
             "\"mongo-0.mongo.mongo-20261217-140307.svc.cluster.local:27017\"");
+  }
+
+  @Test
+  void theRestoreGetsTheStorageOptionsOfTheMembers() {
+    ObjectNode original = statefulSet(", \"--wiredTigerCollectionBlockCompressor\", \"zstd\"");
+    var _ = add(original);
+
+    JsonNode restore =
+        container(restored(original, List.of()).statefulSet(), "initContainers", "restore");
+
+    assertThat(Container.of(restore).variable(RestoreProtocol.FILE_OPTIONS))
+        .contains("complete\n--wiredTigerCollectionBlockCompressor=zstd");
   }
 
   @Test
