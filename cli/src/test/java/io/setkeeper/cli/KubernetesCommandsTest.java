@@ -139,6 +139,17 @@ class KubernetesCommandsTest {
   }
 
   @Test
+  void aScaleDownNamesTheEndOfTheBaseBackupsBeforeItChangesTheSet() throws IOException {
+    String backup =
+        "{\"name\": \"backup\", \"env\": [{\"name\": \"SETKEEPER_BACKUP_OF\", \"value\": \"shop/mongo\"}]}";
+    api.with("GET " + SETS + "/mongo", MONGO.replace("]}]", "]}, " + backup + "]"))
+        .forbidding("update statefulsets/scale");
+
+    assertThat(atCluster("scale", "sts/mongo", "--replicas=2")).isNotZero();
+    assertThat(err.toString()).contains("can take no base backups", "--backup-pause-writes");
+  }
+
+  @Test
   void scalingToleratesChangesOfTheControllerMeanwhile() throws IOException {
     api.with(
             "GET " + SETS + "/mongo/scale",

@@ -66,6 +66,7 @@ public final class ScaleCommand implements Callable<Integer> {
                 List.of(Aspect.REPLICAS),
                 () -> List.of(scaling.scaled())));
     scaling.deletedRollbackFiles(opened.runtime()).forEach(streams.err()::println);
+    scaling.sideEffects(opened.runtime()).forEach(streams.err()::println);
     scaling.forecast(opened.runtime(), Instant.now()).ifPresent(streams.err()::println);
     scaling.faultTolerance(opened.runtime(), Instant.now()).ifPresent(streams.err()::println);
     if (isDryRun) {

@@ -13,7 +13,10 @@ import io.setkeeper.core.plan.StuckPod;
 import io.setkeeper.core.plan.sharding.ClusterPlanReason;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.state.Compatibility;
+import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.Pod;
+import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.SiteRole;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.manifests.json.Json;
@@ -30,6 +33,7 @@ import io.setkeeper.status.migration.SourceDryRun;
 import io.setkeeper.status.problem.Problems;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +69,26 @@ public record ObservedSet(
         rollOut(),
         versions(),
         status.healthy() ? Optional.empty() : Optional.of(status.obstacle()),
-        stuck());
+        stuck(),
+        delayed());
+  }
+
+  /** The pods whose members are delayed in the newest config. */
+  public List<SetState.Delayed> delayed() {
+    Optional<ReplicaSetConfig> config =
+        primary().or(() -> Sites.newestMember(snapshot)).map(Mongod.InSet::config);
+    List<SetState.Delayed> found = new ArrayList<>();
+    for (Pod pod : snapshot.pods()) {
+      long delay = config.flatMap(it -> it.member(pod.host())).map(Member::delaySecs).orElse(0L);
+      if (delay > 0) {
+        Optional<Compatibility> own =
+            snapshot.mongod(pod.name()) instanceof Mongod.InSet in
+                ? in.compatibility()
+                : Optional.empty();
+        found.add(new SetState.Delayed(pod.name(), Duration.ofSeconds(delay), own));
+      }
+    }
+    return found;
   }
 
   /** A wait for the members. A stopped or paused set does not become healthy without a person. */

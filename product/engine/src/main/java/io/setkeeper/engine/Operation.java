@@ -4,6 +4,7 @@ import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.remote.CommandException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -68,7 +69,8 @@ public final class Operation implements AutoCloseable {
 
   private <S> StepResult step(Observation<S> seen) {
     if (!hasBegun) {
-      List<StepReason> notes = seen.by().begin(seen.state());
+      List<StepReason> notes = new ArrayList<>(seen.by().begin(seen.state()));
+      notes.addAll(seen.by().sideEffects(seen.state()));
       hasBegun = true;
       return new StepResult.Begun(notes);
     }
@@ -107,7 +109,7 @@ public final class Operation implements AutoCloseable {
 
   private record Observation<S>(Procedure<S> by, S state) {
     Plan plan() {
-      return by.plan(state);
+      return by.plan(state).noting(by.sideEffects(state));
     }
 
     List<Diagnostic> problems() {

@@ -24,6 +24,14 @@ public interface Procedure<S> extends AutoCloseable {
     return List.of();
   }
 
+  /**
+   * What the steps that are left cost the set: see {@link SideEffects}. The plan has these notes,
+   * and they precede the first change.
+   */
+  default List<StepReason> sideEffects(S state) {
+    return List.of();
+  }
+
   /** Makes at most one change. */
   StepResult step(S state);
 

@@ -112,6 +112,18 @@ public final class FakeSet {
     return this;
   }
 
+  /** Gives the pods a container that takes backups. */
+  public FakeSet withBackups() {
+    ObjectNode backup = statefulSet.withArray("/spec/template/spec/containers").addObject();
+    backup
+        .put("name", "backup")
+        .putArray("env")
+        .addObject()
+        .put("name", "SETKEEPER_BACKUP_OF")
+        .put("value", "shop/db");
+    return this;
+  }
+
   /** The container of mongod in the pod template. */
   public ObjectNode mongod() {
     return statefulSet.withObject("/spec/template/spec/containers/0");

@@ -119,9 +119,12 @@ public final class MongodProbe {
             ? new WriteConcernProbe(commands).ask(hello, config.getDocument("config"))
             : DefaultWriteConcern.of(DefaultWriteConcern.Source.UNCHECKED);
     ReplicaSetConfig parsed = Replies.config(config.getDocument("config"), newlyAdded);
-    boolean isStandby =
+    boolean mayHaveOtherFeatures =
         ownState(peers, self) == MemberState.SECONDARY
-            && parsed.member(self).filter(SiteRole.STANDBY::includes).isPresent();
+            && parsed
+                .member(self)
+                .filter(it -> SiteRole.STANDBY.includes(it) || it.delaySecs() > 0)
+                .isPresent();
     return new Mongod.InSet(
         self,
         ownState(peers, self),
@@ -132,7 +135,7 @@ public final class MongodProbe {
         peers,
         heartbeatInterval(status),
         concern,
-        writable || isStandby
+        writable || mayHaveOtherFeatures
             ? CompatibilityCommands.ask(commands, cached, config.getDocument("config"), writable)
                 .map(it -> writable ? withRole(it, concern) : it)
             : Optional.empty());

@@ -6,13 +6,13 @@ import io.setkeeper.core.join.Sites;
 import io.setkeeper.core.join.SourcePrimary;
 import io.setkeeper.core.loop.DryRun;
 import io.setkeeper.core.stall.MemberCondition;
+import io.setkeeper.core.state.IntendedLag;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.PeerView;
 import io.setkeeper.core.state.Pod;
-import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.PodInfo;
@@ -60,7 +60,7 @@ public final class Assessment {
                 seen.stream()
                     .flatMap(
                         in ->
-                            issues(in.config(), needed(snapshot, in, members), pods, policy)
+                            issues(snapshot, in, needed(snapshot, in, members), pods, policy)
                                 .stream()))
             .toList(),
         primary,
@@ -170,12 +170,13 @@ public final class Assessment {
   /**
    * The members that are not ready, are syncing or lag behind, in the order of the config.
    *
-   * @param members the members of that config, as they were observed
+   * @param members the members of the config, as they were observed
    * @param policy its limit for the lag of a new member that gets its vote; a smaller lag is not an
    *     issue
    */
   private static List<Issue> issues(
-      ReplicaSetConfig config,
+      Snapshot snapshot,
+      Mongod.InSet seen,
       List<SetStatus.MemberStatus> members,
       List<PodInfo> pods,
       Policy policy) {
@@ -192,7 +193,7 @@ public final class Assessment {
       } else if (!state.readable() && state != MemberState.ARBITER) {
         issues.add(new Issue(name, "is " + state));
       }
-      long mayLag = policy.promotionLag().toSeconds() + delay(config, member.id());
+      long mayLag = policy.promotionLag().toSeconds() + delay(snapshot, seen, member.id());
       if (member.lagSeconds().orElse(0) > mayLag) {
         issues.add(
             new Issue(
@@ -217,11 +218,10 @@ public final class Assessment {
                     .map(it -> new Issue(pod.name(), "is impaired: " + it.cause())));
   }
 
-  /** The intended delay of a member in seconds. */
-  private static long delay(ReplicaSetConfig config, int id) {
-    return config.members().stream()
-        .filter(member -> member.id() == id)
-        .mapToLong(Member::delaySecs)
-        .sum();
+  /** The intended lag of a member in seconds. */
+  private static long delay(Snapshot snapshot, Mongod.InSet seen, int id) {
+    Member member = seen.config().member(id).orElseThrow();
+    OpTime applied = applied(snapshot, member, seen.peer(id)).orElse(OpTime.NONE);
+    return IntendedLag.of(member, snapshot.pod(member.host()), applied, seen.term());
   }
 }

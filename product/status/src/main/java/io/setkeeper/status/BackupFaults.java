@@ -7,12 +7,14 @@ import io.setkeeper.core.state.MongodContainer;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.manifests.backup.BackupDisk;
+import io.setkeeper.manifests.model.SpareMember;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.Integrity;
 import io.setkeeper.mongodb.backup.RecoveryTime;
 import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.mongodb.backup.SecondReport;
 import io.setkeeper.repository.BackupSettings;
+import io.setkeeper.repository.history.BackupSource;
 import io.setkeeper.repository.report.ReportText;
 import io.setkeeper.status.problem.StatusCode;
 import io.setkeeper.system.DurationText;
@@ -22,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The failures of a replica set's base backups, oplog archive and restore tests. Pure.
@@ -133,6 +136,20 @@ public record BackupFaults(BackupReport report, List<Pod> pods, int replicas, In
               lacksMember && replicas < 3 ? addMember : "The backup is retried automatically."));
     }
     return List.copyOf(all);
+  }
+
+  /** The warning that no base backup is possible, until an attempt has reported the same. */
+  Optional<Diagnostic> withoutSpareMember(JsonNode statefulSet, Mongod primary) {
+    boolean hasNone =
+        primary instanceof Mongod.InSet in
+            && in.writable()
+            && BackupSource.toCopy(in, BackupSource.foreignByName(in)).isEmpty();
+    return SpareMember.missingIn(statefulSet)
+        .filter(_ -> hasNone && !report.trouble().endsWith(BackupReport.NO_SPARE_MEMBER))
+        .map(
+            remedy ->
+                StatusCode.BACKUP_IMPOSSIBLE.warning(
+                    "the set has no member to spare, so it can take no base backup", remedy));
   }
 
   private static Diagnostic damaged(String repository, Integrity.Damage damage, String backupNow) {

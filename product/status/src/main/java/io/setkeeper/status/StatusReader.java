@@ -50,6 +50,7 @@ import io.setkeeper.status.vitals.VitalsReader;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -256,20 +257,19 @@ public final class StatusReader implements DeploymentReader {
   private BackupStatus backup(JsonNode statefulSet, List<JsonNode> own, Snapshot snapshot) {
     BackupReport report = SetBackups.report(own.stream());
     String target = new StatefulSetObject(statefulSet).deployment();
+    int replicas = new StatefulSetObject(statefulSet).replicas();
+    BackupFaults faults =
+        new BackupFaults(report, BackupFaults.podsOf(snapshot), replicas, clock.instant());
+    String backupNow = new RemedyCommands(runtime, set.namespace()).setkeeper("backup now", target);
+    List<Diagnostic> warnings = new ArrayList<>(faults.warnings(backupNow));
+    faults.withoutSpareMember(statefulSet, snapshot.ownMongod()).ifPresent(warnings::add);
     return BackupStatus.of(
             set.setName(),
             report,
             MongoSet.template(kube, statefulSet),
             snapshot.ownMongod() instanceof Mongod.InSet in ? in.compatibility() : Optional.empty(),
             new ReportText(clock.instant(), ZoneId.systemDefault()))
-        .withWarnings(
-            new BackupFaults(
-                    report,
-                    BackupFaults.podsOf(snapshot),
-                    new StatefulSetObject(statefulSet).replicas(),
-                    clock.instant())
-                .warnings(
-                    new RemedyCommands(runtime, set.namespace()).setkeeper("backup now", target)))
+        .withWarnings(warnings)
         .withNeedsAccount(identity.isUsed(statefulSet, own, clock.instant()));
   }
 

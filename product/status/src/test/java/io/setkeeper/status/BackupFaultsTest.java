@@ -2,9 +2,17 @@ package io.setkeeper.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.Member;
+import io.setkeeper.core.state.MemberState;
+import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.MongodContainer;
+import io.setkeeper.core.state.OpTime;
+import io.setkeeper.core.state.PeerView;
 import io.setkeeper.core.state.Pod;
+import io.setkeeper.core.state.ReplicaSetConfig;
+import io.setkeeper.manifests.json.Json;
 import io.setkeeper.mongodb.backup.BackupLoss;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.BaseBackupProgress;
@@ -16,14 +24,48 @@ import io.setkeeper.status.problem.StatusCode;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.node.ObjectNode;
 
 class BackupFaultsTest {
   private static final Instant NOW = Instant.ofEpochSecond(1_000_000);
+
+  @Test
+  void aSetOfTwoIsWarnedOnceThatItCanTakeNoBaseBackup() {
+    ObjectNode two =
+        Json.parse(
+            """
+            {"metadata": {"name": "db"}, "spec": {"replicas": 2, "template": {"spec": {"containers": [
+              {"name": "backup", "env": [{"name": "SETKEEPER_BACKUP_OF", "value": "shop/db"}]}]}}}}
+            """);
+    BackupFaults untried = new BackupFaults(BackupReport.NONE, List.of(), 2, NOW);
+    BackupReport tried = BackupReport.NONE.withTrouble(BackupReport.NO_SPARE_MEMBER);
+
+    assertThat(untried.withoutSpareMember(two, primaryOf(2)).orElseThrow().remedy())
+        .contains("--backup-pause-writes");
+    assertThat(untried.withoutSpareMember(two, primaryOf(3))).isEmpty();
+    assertThat(new BackupFaults(tried, List.of(), 2, NOW).withoutSpareMember(two, primaryOf(2)))
+        .isEmpty();
+  }
+
+  private static Mongod primaryOf(int voters) {
+    List<Member> members = new ArrayList<>();
+    List<PeerView> peers = new ArrayList<>();
+    for (int id = 0; id < voters; id++) {
+      members.add(Member.voter(id, new HostPort("db-" + id + ".db", 27017)));
+      MemberState state = id == 0 ? MemberState.PRIMARY : MemberState.SECONDARY;
+      peers.add(PeerView.of(id, state, true, OpTime.NONE));
+    }
+    ReplicaSetConfig config =
+        new ReplicaSetConfig("rs0", new ConfigVersion(1, 1), members, Optional.empty());
+    return new Mongod.InSet(
+        0, MemberState.PRIMARY, true, 1, config, true, peers, Duration.ofSeconds(2), true);
+  }
 
   @Test
   void workingBackupsHaveNoWarning() {

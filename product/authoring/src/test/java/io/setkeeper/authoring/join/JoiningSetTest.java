@@ -76,6 +76,14 @@ class JoiningSetTest {
   }
 
   @Test
+  void aDelayedMemberOfTheSourceIsNamedAsNotCopied() {
+    source.members.set(0, source.members.getFirst().withDelaySecs(3600));
+
+    assertThat(source.join().join().orElseThrow().inheritanceNotes())
+        .anyMatch(it -> it.contains("not copied") && it.contains("hidden and delayed members"));
+  }
+
+  @Test
   void theMembersGetTheNameVersionKeyAndVolumeSizeOfTheSource() {
     JsonNode set = object("StatefulSet shop");
     MongodSpec mongod = PodTemplate.of(set).member().orElseThrow();

@@ -6,6 +6,7 @@ import io.setkeeper.core.join.SourcePrimary;
 import io.setkeeper.core.quorum.Quorum;
 import io.setkeeper.core.reconcile.Fencing;
 import io.setkeeper.core.stall.MemberCondition;
+import io.setkeeper.core.state.IntendedLag;
 import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
@@ -180,11 +181,12 @@ public record Readiness(
       case Mongod.Removed removed -> Optional.of(NO_MEMBER);
       case Mongod.InSet in when Fencing.isReplaced(snapshot, in.config()) ->
           Optional.of("this member has a config that the set has replaced");
-      case Mongod.InSet in -> objection(in, allowedLag);
+      case Mongod.InSet in -> objection(in, snapshot.selfPod(), allowedLag);
     };
   }
 
-  private static Optional<String> objection(Mongod.InSet own, Duration allowedLag) {
+  private static Optional<String> objection(
+      Mongod.InSet own, Optional<Pod> pod, Duration allowedLag) {
     if (own.state() == MemberState.PRIMARY) {
       return Optional.empty();
     }
@@ -209,7 +211,8 @@ public record Readiness(
       return Optional.of("the set has a primary that can't reach this pod's mongod");
     }
     long behind = own.secondsBehindPrimary().orElse(0);
-    long delay = own.self().map(Member::delaySecs).orElse(0L);
+    long delay =
+        own.self().map(it -> IntendedLag.of(it, pod, own.applied(), own.term())).orElse(0L);
     return !isArbiter && behind > allowedLag.toSeconds() + delay
         ? Optional.of("this member is %d s behind the primary".formatted(behind))
         : Optional.empty();

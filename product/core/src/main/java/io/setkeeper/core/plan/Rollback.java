@@ -1,5 +1,6 @@
 package io.setkeeper.core.plan;
 
+import io.setkeeper.core.state.Compatibility;
 import io.setkeeper.core.state.MongoVersion;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,8 +52,23 @@ public record Rollback(
   /** Why members of the former release can't open the data; empty if they can, or nobody knows. */
   public Optional<StepReason> refusal(SetState set) {
     return set.versions()
-        .filter(now -> now.changing() || !release.opens(now.features()))
+        .filter(now -> !isOpenTo(now))
         .map(now -> UpgradePlanReason.NO_WAY_BACK.with(image, now.features()));
+  }
+
+  /**
+   * The waits for the delayed members that still have an FCV which a person has lowered since. One
+   * that does not answer may be the reason for going back.
+   */
+  public List<StepReason> delays(SetState set) {
+    return set.delayed().stream()
+        .filter(member -> member.versions().filter(it -> !isOpenTo(it)).isPresent())
+        .map(member -> member.awaitedBy(release))
+        .toList();
+  }
+
+  private boolean isOpenTo(Compatibility data) {
+    return !data.changing() && release.opens(data.features());
   }
 
   /** Decides what to do next. */
@@ -63,6 +79,9 @@ public record Rollback(
     }
     if (!isInTemplate && set.versions().isEmpty() && !hasFormerFeatures(set)) {
       return new Next.Wait<>(UpgradePlanReason.FEATURES_UNKNOWN.with());
+    }
+    if (left.indexOf(Step.REPLACE_PODS) == 0 && !delays(set).isEmpty()) {
+      return new Next.Wait<>(delays(set).getFirst());
     }
     if (!left.isEmpty() && left.getFirst() != Step.REMOVE_NOTES) {
       return new Next.Do<>(left.getFirst());

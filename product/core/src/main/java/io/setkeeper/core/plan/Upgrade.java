@@ -16,6 +16,9 @@ import java.util.Optional;
  *   from 5.0 to 7.0:   pods 6.0   FCV 6.0   pods 7.0
  * </pre>
  *
+ * <p>A delayed member applies a new FCV only after its delay, and its pod is replaced like any
+ * other. So the next release waits until each delayed member itself reports the FCV.
+ *
  * <p>The last release keeps the former FCV until the upgrade is to be finished. Until then, the
  * members can go back to the former release: see {@link Rollback}.
  *
@@ -102,6 +105,23 @@ public record Upgrade(
         .orElseGet(() -> step(set, left));
   }
 
+  /**
+   * The waits for the delayed members that are not known to have the FCV that another release
+   * needs. That is the FCV of the release before it.
+   */
+  public static List<StepReason> delays(SetState set, MongoVersion by) {
+    MongoVersion running = set.versions().map(Compatibility::release).orElse(by);
+    if (running.equals(by)) {
+      return List.of();
+    }
+    List<MongoVersion> way = running.upgradePathTo(by);
+    MongoVersion needed = way.size() < 2 ? running : way.get(way.size() - 2);
+    return set.delayed().stream()
+        .filter(member -> member.versions().filter(it -> it.isAt(needed)).isEmpty())
+        .map(member -> member.awaitedBy(by))
+        .toList();
+  }
+
   private Next<UpgradeStep> step(SetState set, List<UpgradeStep> left) {
     Next<UpgradeStep> next = Next.of(set, left);
     if (next instanceof Next.Wait<UpgradeStep> || next instanceof Next.Halt<UpgradeStep>) {
@@ -110,6 +130,12 @@ public record Upgrade(
     Optional<StepReason> refusal = refusal(set);
     if (refusal.isPresent()) {
       return new Next.Refuse<>(refusal.get());
+    }
+    if (next instanceof Next.Do<UpgradeStep>(UpgradeStep.ReplacePods(var by))) {
+      return delays(set, by).stream()
+          .findFirst()
+          .<Next<UpgradeStep>>map(Next.Wait::new)
+          .orElse(next);
     }
     boolean isOrdered =
         next instanceof Next.Do<UpgradeStep>(UpgradeStep.RaiseFeatures(var to))

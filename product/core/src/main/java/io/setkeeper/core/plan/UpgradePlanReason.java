@@ -8,6 +8,7 @@ public enum UpgradePlanReason implements StepReason.Code {
   ONE_RELEASE_AT_A_TIME(""),
   RAISE_THROUGH_MONGOS("how"),
   FEATURES_ORDERED("decision"),
+  DELAYED_FEATURES("pod delay release"),
   FEATURES_UNKNOWN(""),
   NO_WAY_BACK("image features");
 

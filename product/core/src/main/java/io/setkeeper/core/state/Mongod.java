@@ -79,7 +79,8 @@ public sealed interface Mongod {
    * @param peers how it sees each member, itself included
    * @param heartbeatInterval {@code settings.heartbeatIntervalMillis} of the config, 2 s by default
    * @param defaultWriteConcern what decides the default write concern, as a primary reports it
-   * @param compatibility the release and the FCV of a primary or a standby's secondary
+   * @param compatibility the release and the FCV of a primary, a delayed member or a standby's
+   *     secondary
    */
   @RecordBuilder
   record InSet(

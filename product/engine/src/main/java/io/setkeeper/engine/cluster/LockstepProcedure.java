@@ -165,6 +165,11 @@ public final class LockstepProcedure implements SetProcedure {
   }
 
   @Override
+  public List<StepReason> sideEffects(ObservedSet focus) {
+    return merge(ofEach(SetProcedure::sideEffects), Function.identity());
+  }
+
+  @Override
   public StepResult step(ObservedSet focus) {
     Part part = busy().orElseGet(this::checkedNext);
     return part.procedure().step(part.set()).map(part.set()::about);

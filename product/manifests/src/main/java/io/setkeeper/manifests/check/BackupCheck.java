@@ -1,7 +1,6 @@
 package io.setkeeper.manifests.check;
 
 import io.setkeeper.core.backup.ArchiveInterval;
-import io.setkeeper.core.backup.PauseWritesSetting;
 import io.setkeeper.core.backup.RestoreTestSetting;
 import io.setkeeper.core.backup.Retention;
 import io.setkeeper.core.diagnostic.Diagnostic;
@@ -11,6 +10,7 @@ import io.setkeeper.manifests.backup.BackupDisk;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.manifests.model.SpareMember;
 import io.setkeeper.manifests.template.BackupImageName;
 import io.setkeeper.manifests.template.BackupSupport;
 import io.setkeeper.manifests.template.Container;
@@ -84,23 +84,16 @@ final class BackupCheck implements Check {
     }
   }
 
-  /** A member without a vote, or the members of another site, may make a lock harmless. */
+  /** The members of another site may make a lock harmless. */
   private static Optional<Diagnostic> tooFewMembers(DeclaredSet set) {
-    boolean mayHaveSpare =
-        set.item().tree().at("/metadata/annotations").propertyNames().stream()
-            .anyMatch(it -> it.startsWith(Annotations.MEMBER) || it.equals(Annotations.JOIN_SEEDS));
-    int replicas = set.item().tree().at("/spec/replicas").asInt(0);
-    if (replicas == 0
-        || replicas > 2
-        || mayHaveSpare
-        || BackupSupport.pausesWrites(set.template())) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        CheckCode.BACKUP.warning(
-            set.item(),
-            "it has no member to spare, so it takes no base backups",
-            PauseWritesSetting.REMEDY));
+    JsonNode statefulSet = set.item().tree();
+    return SpareMember.missingIn(statefulSet)
+        .filter(_ -> statefulSet.at("/spec/replicas").asInt(0) > 0)
+        .filter(_ -> !statefulSet.at("/metadata/annotations").has(Annotations.JOIN_SEEDS))
+        .map(
+            remedy ->
+                CheckCode.BACKUP.warning(
+                    set.item(), "it has no member to spare, so it takes no base backups", remedy));
   }
 
   private static Optional<Diagnostic> workSpace(DeclaredSet set, Container container) {

@@ -7,14 +7,10 @@ import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.reconcile.VoteAssignment;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.manifests.CheckCode;
-import io.setkeeper.manifests.json.Json;
-import io.setkeeper.manifests.json.Meta;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.MissingNode;
 
 /**
  * What the delayed members of a set do to its majority, for {@code check} and {@code status}.
@@ -31,17 +27,11 @@ public record DelayedMembers(List<Seat> seats) {
    * @param mayVote for a delayed member, whether it does; for another, whether it can get a vote
    */
   public record Seat(String name, Optional<String> annotation, long delay, boolean mayVote) {
-    /** A pod, as its annotation declares it. An operation takes a vote only for a while. */
+    /** A pod, as its annotation declares it. */
     static Seat declared(JsonNode statefulSet, int ordinal) {
-      String key = Annotations.MEMBER + ordinal;
-      JsonNode settings = parse(Meta.annotation(statefulSet, key));
-      long delay = Json.number(settings, 0, "delay");
-      boolean isHeld = !Meta.annotation(statefulSet, Annotations.HELD_MEMBER + ordinal).isEmpty();
+      DeclaredMember it = DeclaredMember.of(statefulSet, ordinal);
       return new Seat(
-          Json.name(statefulSet) + "-" + ordinal,
-          Optional.of(key),
-          delay,
-          (isHeld && delay <= 0) || Json.number(settings, delay > 0 ? 0 : 1, "votes") > 0);
+          it.pod(), Optional.of(Annotations.MEMBER + ordinal), it.delay(), it.mayVote());
     }
 
     /** A member of a running set, with its ordinal if it is a pod. */
@@ -52,15 +42,6 @@ public record DelayedMembers(List<Seat> seats) {
           pod.flatMap(Seat::annotation),
           member.delaySecs(),
           member.voting() || (member.delaySecs() == 0 && pod.filter(Seat::mayVote).isPresent()));
-    }
-
-    /** The sidecar reports an annotation that is not JSON. */
-    private static JsonNode parse(String annotation) {
-      try {
-        return Json.MAPPER.readTree(annotation);
-      } catch (JacksonException _) {
-        return MissingNode.getInstance();
-      }
     }
   }
 

@@ -92,9 +92,13 @@ public record StatefulSetObject(JsonNode tree) {
     return Fields.objects(tree, "spec", "volumeClaimTemplates");
   }
 
-  /** Whether an object, such as a pod, names this StatefulSet as an owner. A placeholder pod does that only to be deleted with it, and does not count. */
+  /**
+   * Whether an object, such as a pod, names this StatefulSet as an owner. A placeholder pod does
+   * that only to be deleted with it, and does not count.
+   */
   public boolean owns(JsonNode object) {
-    return !Meta.labels(object).containsKey(Labels.PLACEHOLDER_OF) && Meta.owners(object).stream().anyMatch(it -> Json.text(it, "uid").equals(Json.uid(tree)));
+    return !Meta.labels(object).containsKey(Labels.PLACEHOLDER_OF)
+        && Meta.owners(object).stream().anyMatch(it -> Json.text(it, "uid").equals(Json.uid(tree)));
   }
 
   /** Whether the status describes the present spec. */

@@ -14,6 +14,7 @@ import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.RandomSecrets;
 import io.setkeeper.engine.RollOutChecks;
 import io.setkeeper.engine.SetProcedure;
+import io.setkeeper.engine.SideEffects;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.engine.cluster.DeploymentClient;
 import io.setkeeper.manifests.json.Meta;
@@ -257,6 +258,13 @@ public final class RepositoryProcedure implements SetProcedure {
   /**
    * A step begins only when all sets are healthy, and all their pods have the present templates.
    */
+  @Override
+  public List<StepReason> sideEffects(ObservedSet focus) {
+    BackupSecrets wanted = change().to();
+    return SideEffects.ofRestarts(
+        sets.stream().filter(it -> !BackupSecrets.of(it.statefulSet()).equals(wanted)).toList());
+  }
+
   @Override
   public StepResult step(ObservedSet focus) {
     if (done.contains(Shared.RECORD)

@@ -11,6 +11,7 @@ import io.setkeeper.engine.Operation;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.RollbackFilesReason;
+import io.setkeeper.engine.SideEffectReason;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.engine.wording.Wording;
 import io.setkeeper.kubernetes.Events;
@@ -281,7 +282,7 @@ public final class MaintenanceRun implements AutoCloseable {
     } else if (task instanceof MaintenanceTask.Rebuild rebuild) {
       Plan plan = operation(rebuild).plan();
       plan.steps().forEach(it -> printStep(task, it.what()));
-      rollbackFiles(plan.notes()).forEach(it -> printStep(task, it));
+      losses(plan.notes()).forEach(it -> printStep(task, it));
       Optional<StepResult.Blocked> blocked =
           plan.blocked()
               .or(() -> plan.obstacles().stream().findFirst().map(StepResult.Blocked::refused));
@@ -334,7 +335,7 @@ public final class MaintenanceRun implements AutoCloseable {
   private Duration step(MaintenanceTask.Rebuild task) {
     switch (operation(task).step()) {
       case StepResult.Begun(List<StepReason> notes) -> {
-        for (StepReason note : rollbackFiles(notes)) {
+        for (StepReason note : losses(notes)) {
           printStep(task, note);
           if (note.code() == RollbackFilesReason.ON_VOLUME) {
             recorder.action(
@@ -378,7 +379,8 @@ public final class MaintenanceRun implements AutoCloseable {
         printStep(task, what);
         return isUnbounded ? DURING_SYNC : SOON;
       }
-      case StepResult.Applied(StepReason what, _) -> {
+      case StepResult.Applied(StepReason what, List<StepReason> notes) -> {
+        losses(notes).forEach(it -> printStep(task, it));
         printStep(task, what);
         SpreadReason.event(what).ifPresent(it -> record(task, it, what));
       }
@@ -408,8 +410,11 @@ public final class MaintenanceRun implements AutoCloseable {
     }
   }
 
-  private static List<StepReason> rollbackFiles(List<StepReason> notes) {
-    return notes.stream().filter(it -> it.code() instanceof RollbackFilesReason).toList();
+  private static List<StepReason> losses(List<StepReason> notes) {
+    return notes.stream()
+        .filter(
+            it -> it.code() instanceof RollbackFilesReason || it.code() instanceof SideEffectReason)
+        .toList();
   }
 
   private Operation operation(MaintenanceTask.Rebuild task) {

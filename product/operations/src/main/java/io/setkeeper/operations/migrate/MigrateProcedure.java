@@ -21,6 +21,7 @@ import io.setkeeper.engine.OperationReason;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.SetProcedure;
+import io.setkeeper.engine.SideEffects;
 import io.setkeeper.engine.StatefulSetPatches;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.engine.ToleranceNotes;
@@ -203,6 +204,19 @@ public final class MigrateProcedure implements SetProcedure {
       stepsLeft = left(set).size();
     }
     return -stepsLeft;
+  }
+
+  @Override
+  public List<StepReason> sideEffects(ObservedSet set) {
+    List<StepReason> notes = new ArrayList<>();
+    if (left(set).contains(MigrationStep.TAKE_OVER)) {
+      notes.addAll(SideEffects.ofOwnVotes(set.statefulSet()));
+    }
+    if (left(set).contains(MigrationStep.REMOVE_SOURCE)) {
+      notes.addAll(
+          SideEffects.ofRemoval(set.snapshot(), MigrationMembers.of(set.snapshot()).source()));
+    }
+    return notes;
   }
 
   @Override

@@ -15,7 +15,9 @@ import io.setkeeper.engine.Operation;
 import io.setkeeper.engine.OperationReason;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.Plan;
+import io.setkeeper.engine.Procedure;
 import io.setkeeper.engine.SetProcedure;
+import io.setkeeper.engine.SideEffects;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.engine.ToleranceNotes;
 import io.setkeeper.manifests.model.StatefulSetObject;
@@ -48,6 +50,11 @@ public final class StandbyProcedure implements SetProcedure {
     /** What the change does to the fault tolerance. Most give this site the votes. */
     default List<StepReason> faultTolerance(ToleranceNotes site) {
       return site.whenPodsVote();
+    }
+
+    /** See {@link Procedure#sideEffects}. By default, the change gives this site the votes. */
+    default List<StepReason> sideEffects(ObservedSite site) {
+      return site.isActive() ? List.of() : SideEffects.ofOwnVotes(site.set().statefulSet());
     }
 
     /** The result, if this change has left the set without sites. */
@@ -140,6 +147,11 @@ public final class StandbyProcedure implements SetProcedure {
     return ObservedSite.of(set).stream()
         .flatMap(site -> Stream.concat(change.notes(site).stream(), tolerance.stream()))
         .toList();
+  }
+
+  @Override
+  public List<StepReason> sideEffects(ObservedSet set) {
+    return ObservedSite.of(set).map(change::sideEffects).orElse(List.of());
   }
 
   @Override

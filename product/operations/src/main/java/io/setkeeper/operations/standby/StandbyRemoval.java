@@ -3,6 +3,7 @@ package io.setkeeper.operations.standby;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.migration.MigrationPlanReason;
+import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.PeerView;
 import io.setkeeper.core.state.PersistedState;
@@ -12,10 +13,13 @@ import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.Plan;
+import io.setkeeper.engine.SideEffectReason;
+import io.setkeeper.engine.SideEffects;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.engine.ToleranceNotes;
 import io.setkeeper.engine.ToleranceReason;
 import io.setkeeper.manifests.model.DeclaredSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -64,6 +68,17 @@ final class StandbyRemoval implements StandbyProcedure.Change {
         && site.sites().standby().stream()
             .flatMap(it -> site.newest().peer(it.id()).stream())
             .noneMatch(PeerView::healthy);
+  }
+
+  @Override
+  public List<StepReason> sideEffects(ObservedSite site) {
+    List<Member> standby = site.sites().standby();
+    List<StepReason> notes = new ArrayList<>(SideEffects.ofRemoval(site.snapshot(), standby));
+    // A site knows only its own backups.
+    if (!standby.isEmpty() && site.isActive() == site.set().status().backup().isEmpty()) {
+      notes.add(SideEffectReason.STANDBY_BACKUPS_END.with());
+    }
+    return notes;
   }
 
   @Override

@@ -12,6 +12,7 @@ import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.RollOutChecks;
 import io.setkeeper.engine.SetProcedure;
+import io.setkeeper.engine.SideEffects;
 import io.setkeeper.engine.StepResult;
 import java.util.List;
 import java.util.Optional;
@@ -64,6 +65,11 @@ record ClusterRollbackProcedure(ClusterUpgradeClient cluster, Optional<String> n
     Plan plan = plan(focus);
     BlockedException.throwIfAny(plan.obstacles(), it -> it);
     return plan.notes();
+  }
+
+  @Override
+  public List<StepReason> sideEffects(ObservedSet focus) {
+    return SideEffects.ofRestarts(cluster.parts());
   }
 
   @Override

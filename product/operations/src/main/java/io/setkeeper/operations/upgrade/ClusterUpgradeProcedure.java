@@ -15,6 +15,7 @@ import io.setkeeper.engine.OperationReason;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.SetProcedure;
+import io.setkeeper.engine.SideEffects;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.mongodb.Mongods;
 import java.util.Collections;
@@ -129,6 +130,13 @@ final class ClusterUpgradeProcedure implements SetProcedure {
           cluster.withHoldAdvice(
               StepResult.Blocked.before(obstacles, ClusterUpgradeReason.CANT_BEGIN::with)));
     }
+  }
+
+  @Override
+  public List<StepReason> sideEffects(ObservedSet focus) {
+    boolean restarts =
+        upgrade().left().stream().anyMatch(it -> it.step() instanceof UpgradeStep.ReplacePods);
+    return restarts ? SideEffects.ofRestarts(cluster.parts()) : List.of();
   }
 
   @Override

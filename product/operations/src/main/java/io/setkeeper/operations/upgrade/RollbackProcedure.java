@@ -13,6 +13,7 @@ import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.RollOutChecks;
 import io.setkeeper.engine.SetProcedure;
+import io.setkeeper.engine.SideEffects;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.engine.standby.SiteProgress;
 import io.setkeeper.manifests.template.ImageName;
@@ -38,7 +39,13 @@ record RollbackProcedure(UpgradeClient client, Optional<String> named) implement
     BlockedException.throwIfPresent(rollback.refusal(set.forPlan()));
     List<StepReason> closing = List.of(UpgradeReason.WILL_RETURN.with(rollback.image()));
     List<StepReason> obstacles = obstacle(rollback, set).stream().toList();
-    return new Plan(unsafeTarget(rollback, List.of(set)), List.of(), obstacles, List.of(), closing);
+    List<StepReason> waits = rollback.delays(set.forPlan());
+    return new Plan(unsafeTarget(rollback, List.of(set)), List.of(), obstacles, waits, closing);
+  }
+
+  @Override
+  public List<StepReason> sideEffects(ObservedSet set) {
+    return SideEffects.ofRestarts(List.of(set));
   }
 
   /** The warning if parts are about to return to an unsafe version. */

@@ -17,6 +17,7 @@ import io.setkeeper.engine.OperationReason;
 import io.setkeeper.engine.OtherSite;
 import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.SetProcedure;
+import io.setkeeper.engine.SideEffects;
 import io.setkeeper.engine.SiteReason;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.engine.standby.SiteProgress;
@@ -26,6 +27,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The procedure that carries out an {@link Upgrade}. */
 final class UpgradeProcedure implements SetProcedure {
@@ -103,7 +105,9 @@ final class UpgradeProcedure implements SetProcedure {
     return new Plan.Step(
         set.about(UpgradeReason.WILL_REPLACE_PODS.with(set.pods(), image, set.rollOutTime())),
         checks.obstacles(by).stream().map(set::about).toList(),
-        warnings(checks, by, image));
+        Stream.concat(
+                Upgrade.delays(set.forPlan(), by).stream(), warnings(checks, by, image).stream())
+            .toList());
   }
 
   private List<StepReason> warnings(UpgradeChecks checks, MongoVersion by, String image) {
@@ -162,6 +166,15 @@ final class UpgradeProcedure implements SetProcedure {
               .toList();
       throw new BlockedException(UpgradeReason.NOT_ON_THE_WAY.with(unused.get(), running, way));
     }
+  }
+
+  @Override
+  public List<StepReason> sideEffects(ObservedSet set) {
+    boolean restarts =
+        set.versions().isPresent()
+            && upgrade(set).left(set.forPlan()).stream()
+                .anyMatch(UpgradeStep.ReplacePods.class::isInstance);
+    return restarts ? SideEffects.ofRestarts(List.of(set)) : List.of();
   }
 
   @Override

@@ -63,6 +63,15 @@ class MigrateProcedureTest {
   }
 
   @Test
+  void aSetOfOneSaysThatItsBaseBackupsEndWithTheTakeOver() {
+    set.backups(Optional.empty());
+
+    assertThat(operation(Goal.NEW_MEMBERS, true).plan().notes())
+        .asString()
+        .contains("BASE_BACKUPS_END");
+  }
+
+  @Test
   void aMigrationGoesBackAndForthAndLeavesNothingBehind() {
     set.oldClients.addAll(List.of(REPORTS, new ConnectedClient("127.0.0.1", "exporter", 1)));
     set.newClients.add(REPORTS);

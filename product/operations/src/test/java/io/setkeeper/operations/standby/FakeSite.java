@@ -44,6 +44,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** A standby of two pods, and an active site of two members. A test acts as their sidecars. */
 final class FakeSite implements MigrateClient {
+  final FakeSet set;
   final ObjectNode annotations;
   final ObjectNode pod = Meta.create("v1", "Pod", "shop", "db-0");
   final List<ConnectedClient> directClients = new ArrayList<>();
@@ -75,7 +76,8 @@ final class FakeSite implements MigrateClient {
 
   FakeSite(ProcedureFixture fixture) {
     this.fixture = fixture;
-    annotations = new FakeSet(fixture, "db", 2).annotations();
+    set = new FakeSet(fixture, "db", 2);
+    annotations = set.annotations();
     record = inPhase(Join.Phase.FOLLOW);
   }
 

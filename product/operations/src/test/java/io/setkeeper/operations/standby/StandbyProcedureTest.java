@@ -20,6 +20,7 @@ import io.setkeeper.engine.FakeSet;
 import io.setkeeper.engine.Operation;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.ProcedureFixture;
+import io.setkeeper.engine.SideEffectReason;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.engine.ToleranceReason;
 import io.setkeeper.manifests.json.Json;
@@ -101,6 +102,26 @@ class StandbyProcedureTest {
             List.of(),
             List.of(new UsersView.Stored(app, "1", Optional.of("db-app"))),
             Map.of());
+  }
+
+  @Test
+  void aSiteOfTwoSaysThatItsBaseBackupsEndWhenItGetsTheVotes() {
+    site.set.withBackups();
+
+    assertThat(switchOver(false).plan().notes()).asString().contains("BASE_BACKUPS_END");
+    site.loseOtherSite();
+    assertThat(promote().step()).asString().contains("BASE_BACKUPS_END");
+  }
+
+  @Test
+  void aRemovalNamesTheStandbysDelayedMemberAndItsBackups() {
+    site.takeOver();
+    site.reconfig(it -> it.id() == 3 ? it.withDelaySecs(60) : it);
+
+    assertThat(remove().plan().notes())
+        .contains(
+            SideEffectReason.MEMBER_LEAVES.with(SideEffectReason.DELAYED.with("db-1.prod:27017")),
+            SideEffectReason.STANDBY_BACKUPS_END.with());
   }
 
   @Test

@@ -8,8 +8,13 @@ import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.RollOutReason;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.UpgradePlanReason;
+import io.setkeeper.core.state.Compatibility;
+import io.setkeeper.core.state.Member;
+import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.SiteRole;
+import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.FakeSet;
 import io.setkeeper.engine.ObservedSet;
@@ -21,6 +26,7 @@ import io.setkeeper.engine.SiteReason;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.version.VersionTable;
 import io.setkeeper.status.SetStatus;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,6 +69,58 @@ class UpgradeProcedureTest {
 
   private String state(String to) {
     return procedure(to, false).plan(set.read()).state().toString();
+  }
+
+  /** The set gets a delayed member, which reports these versions. */
+  private void delayMember(Supplier<Optional<Compatibility>> versions) {
+    set.members =
+        List.of(set.members.getFirst(), Member.newcomer(1, FakeSet.host(1)).withDelaySecs(3600));
+    reader =
+        () -> {
+          Snapshot seen = set.read().snapshot();
+          Mongod delayed =
+              FakeSet.mongod(1, MemberState.SECONDARY, set.members, List.of())
+                  .withCompatibility(versions.get());
+          return set.read(seen.withMongods(Map.of("db-0", seen.ownMongod(), "db-1", delayed)));
+        };
+  }
+
+  @Test
+  void theNextReleaseWaitsUntilADelayedMemberHasTheFeatures() {
+    StepReason wait = UpgradePlanReason.DELAYED_FEATURES.with("db-1", Duration.ofHours(1), V7);
+    delayMember(() -> Optional.of(new Compatibility(set.versions.release(), V5, false)));
+    assertThat(procedure("7.0", false).plan(reader.get()).steps())
+        .map(it -> it.notes().stream().anyMatch(note -> note.code() == wait.code()))
+        .containsExactly(false, false, true);
+
+    assertThat(upgrade("7.0", false)).endsWith(new StepResult.Waiting(wait));
+    delayMember(Optional::empty);
+    assertThat(upgrade("7.0", false)).endsWith(new StepResult.Waiting(wait));
+    assertThat(mongods.history).containsExactly(MONGO + "6.0", "features 6.0");
+
+    delayMember(() -> Optional.of(set.versions));
+    assertThat(upgrade("7.0", false).getLast()).isInstanceOf(StepResult.Done.class);
+  }
+
+  @Test
+  void theWayBackWaitsForADelayedMemberThatStillHasTheNewFeatures() {
+    mongods.running(MONGO + "6.0", V6);
+    set.versions = new Compatibility(V6, V5, false);
+    delayMember(() -> Optional.of(new Compatibility(V6, V6, false)));
+
+    assertThat(
+            ProcedureFixture.results(
+                new RollbackProcedure(mongods.client(reader), Optional.of(MONGO + "5.0"))))
+        .endsWith(
+            new StepResult.Waiting(
+                UpgradePlanReason.DELAYED_FEATURES.with("db-1", Duration.ofHours(1), V5)));
+  }
+
+  @Test
+  void anUpgradeNamesTheSideEffectsOfItsRestartsBeforeTheFirst() {
+    set.annotations().put(Annotations.OPLOG_RETENTION, "72h");
+
+    assertThat(upgrade("6.0", false).getFirst()).asString().contains("RETENTION_FORGOTTEN");
   }
 
   @Test

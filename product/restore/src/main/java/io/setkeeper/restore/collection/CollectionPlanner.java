@@ -121,11 +121,15 @@ record CollectionPlanner(
         (selection.onlyMissing() ? CollectionReason.INSERT_MISSING : CollectionReason.COPY)
             .with(selection.source().toString(), selection.target().toString()));
     steps.add(CollectionReason.REMOVE_WORKER.with());
-    List<StepReason> closing = new ArrayList<>(List.of(CollectionReason.CHECKED_LATER.with()));
-    CollectionName target = selection.target();
-    if (!live.names(target.database()).orElse(List.of()).contains(target.collection())) {
-      closing.add(CollectionReason.CHANGE_STREAMS.with());
-    }
+    List<StepReason> closing = List.of(CollectionReason.CHECKED_LATER.with());
     return new Plan(List.of(), List.of(), List.of(), choice.notes(), closing).after(steps);
+  }
+
+  /** A collection that does not exist gets its name by a rename. */
+  List<StepReason> sideEffects() {
+    CollectionName target = request.selection().target();
+    return live.names(target.database()).orElse(List.of()).contains(target.collection())
+        ? List.of()
+        : List.of(CollectionReason.CHANGE_STREAMS.with());
   }
 }

@@ -111,6 +111,11 @@ public final class CollectionRestoreProcedure implements Procedure<Optional<Coll
   }
 
   @Override
+  public List<StepReason> sideEffects(Optional<CollectionWorker> found) {
+    return found.filter(CollectionWorker::exists).isEmpty() ? planner.sideEffects() : List.of();
+  }
+
+  @Override
   public synchronized StepResult step(Optional<CollectionWorker> found) {
     if (isAborted) {
       return StepResult.Blocked.refused(RestoreReason.STOPPED.with());

@@ -61,6 +61,7 @@ public enum RestoreReason implements StepReason.Code {
   AWAIT_HEALTH(""),
   SERVE(""),
   DELETE_CREDENTIALS("secret"),
+  NOTE("note"),
   ORIGINAL_STAYS(""),
   LOG("line"),
   STALLED("time stage"),

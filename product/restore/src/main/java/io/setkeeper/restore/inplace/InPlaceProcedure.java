@@ -10,6 +10,7 @@ import io.setkeeper.engine.OperationGuard;
 import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.Procedure;
 import io.setkeeper.engine.RollbackFilesReason;
+import io.setkeeper.engine.SideEffects;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.engine.ToleranceNotes;
 import io.setkeeper.engine.ToleranceReader;
@@ -159,7 +160,6 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
                 InPlaceReason.PLAN_STOP.with(),
                 InPlaceReason.PLAN_SWITCH.with(goal().word()),
                 InPlaceReason.PLAN_START.with()));
-        notes.add(InPlaceReason.CHANGE_STREAMS.with());
         notes.addAll(new ToleranceReader(deployment).whenFormed());
       }
       case AWAIT_HEALTH -> steps.add(InPlaceReason.PLAN_START.with());
@@ -246,6 +246,21 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
     if (!unmanaged.isEmpty()) {
       throw new BlockedException(InPlaceReason.UNMANAGED.with(unmanaged.getFirst()));
     }
+  }
+
+  @Override
+  public List<StepReason> sideEffects(Optional<InPlaceState> found) {
+    Task task = InPlacePlan.task(request, found);
+    if (task != Task.STAGE && task != Task.BEGIN_SWITCH && task != Task.MOVE_VOLUMES) {
+      return List.of();
+    }
+    List<StepReason> notes = new ArrayList<>(List.of(InPlaceReason.CHANGE_STREAMS.with()));
+    if (goal() == Side.RESTORED) {
+      deployment.replicaSets().stream()
+          .flatMap(it -> deployment.kube().find(it.ref()).stream())
+          .forEach(it -> notes.addAll(SideEffects.ofRestoreInPlace(it)));
+    }
+    return notes;
   }
 
   @Override

@@ -4,6 +4,8 @@ import io.setkeeper.core.keys.Labels;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.Plan;
+import io.setkeeper.engine.SideEffectReason;
+import io.setkeeper.engine.SideEffects;
 import io.setkeeper.engine.certificate.SetNames;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -28,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -188,6 +191,7 @@ record RestorePlanner(
     }
     planObjects(parts, steps, notes);
     notes.addAll(RestoredPart.faultTolerance(parts));
+    notes.addAll(sideEffects(parts));
     boolean isOpenEnded =
         point.orLater() || (!choice.isArchived() && request.to() instanceof RestoreTarget.Latest);
     steps.add(
@@ -204,6 +208,24 @@ record RestorePlanner(
     }
     List<StepReason> closing = List.of(RestoreReason.ORIGINAL_STAYS.with());
     return new Plan(List.of(), List.of(), List.of(), notes, closing).after(steps);
+  }
+
+  /** See {@link SideEffects}. They follow from the objects, and so from the chosen time. */
+  List<StepReason> sideEffects(List<RestoredPart> parts) {
+    List<StepReason> notes = new ArrayList<>();
+    if (request.readOnly()) {
+      return notes;
+    }
+    for (RestoredPart part : parts) {
+      Original from = part.original();
+      JsonNode restored = part.manifests().statefulSet();
+      notes.addAll(SideEffects.ofRestoredSet(from.statefulSet(), restored));
+      part.request()
+          .storage()
+          .ifPresent(it -> notes.addAll(SideEffects.ofVolumeSize(restored, from.template(), it)));
+    }
+    notes.add(SideEffectReason.STREAMS_NOT_RESTORED.with());
+    return notes.stream().distinct().toList();
   }
 
   private void planObjects(

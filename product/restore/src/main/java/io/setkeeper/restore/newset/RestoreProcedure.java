@@ -202,9 +202,14 @@ public final class RestoreProcedure implements Procedure<RestoreProcedure.Phase>
                 .leaked()
                 .map(it -> hinted.with(LeakedCredentials.DETAIL, it.json()))
                 .orElse(hinted));
-    return choice.notes().isEmpty()
+    List<StepReason> notes = planner.sideEffects(parts);
+    if (!choice.notes().isEmpty()) {
+      return new StepResult.Applied(choice.notes().getFirst(), notes);
+    }
+    return notes.isEmpty()
         ? openNamespace()
-        : new StepResult.Applied(choice.notes().getFirst());
+        : new StepResult.Running(
+            notes.stream().map(RestoreReason.NOTE::with).toList(), Duration.ZERO);
   }
 
   private StepResult openNamespace() {

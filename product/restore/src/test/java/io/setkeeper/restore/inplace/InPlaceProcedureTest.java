@@ -9,6 +9,7 @@ import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.restore.InPlacePhase;
 import io.setkeeper.engine.Operation;
 import io.setkeeper.engine.ProcedureFixture;
+import io.setkeeper.engine.SideEffectReason;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
@@ -99,6 +100,16 @@ class InPlaceProcedureTest {
         new InPlaceClient(
             deployment,
             LiveSource.of(deployment, new Environment(Map.of()), InstantSource.system(), _ -> {}));
+  }
+
+  @Test
+  void aConfirmedRestoreNamesChangeStreamsAndADelayedMemberBeforeItBegins() {
+    Json.with(get(Kind.STATEFUL_SET, "db"), "metadata", "annotations")
+        .put(Annotations.MEMBER + 2, "{\"delay\": 3600}");
+
+    assertThat(((StepResult.Begun) command.step()).notes())
+        .map(StepReason::code)
+        .contains(InPlaceReason.CHANGE_STREAMS, SideEffectReason.PAST_DATA_LOST);
   }
 
   @Test

@@ -6,6 +6,7 @@ import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.engine.Operation;
 import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.ProcedureFixture;
+import io.setkeeper.engine.SideEffectReason;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.engine.ToleranceReason;
 import io.setkeeper.kubernetes.AnnotationReader;
@@ -97,8 +98,24 @@ public class RestoreTest {
   }
 
   @Test
+  void whatTheRestoredSetLacksIsNamedInThePlanAndBeforeItsNamespaceIsCreated() {
+    List<StepReason> notes =
+        List.of(
+            SideEffectReason.BACKUPS_NOT_RESTORED.with(),
+            SideEffectReason.STREAMS_NOT_RESTORED.with());
+
+    assertThat(restore.plan().notes()).containsAll(notes);
+    assertThat(List.of(restore.step(), restore.step()).getLast())
+        .isEqualTo(
+            new StepResult.Running(
+                notes.stream().map(RestoreReason.NOTE::with).toList(), Duration.ZERO));
+    assertThat(api.requests()).allMatch(request -> request.startsWith("GET"));
+  }
+
+  @Test
   void itCreatesTheCopyAndIsDoneWhenTheFirstPodHasTheData() throws Exception {
     assertThat(restore.step()).isInstanceOf(StepResult.Begun.class);
+    assertThat(restore.step()).isInstanceOf(StepResult.Running.class);
     assertThat(restore.step())
         .isEqualTo(new StepResult.Applied(RestoreReason.NAMESPACE_CREATED.with(COPY)));
     assertThat(restore.step())
@@ -122,6 +139,7 @@ public class RestoreTest {
 
   @Test
   void itWaitsForANamespaceThatEndsAndLeavesAnyOtherAlone() throws Exception {
+    var _ = restore.step();
     var _ = restore.step();
     var _ =
         api.with(
@@ -256,6 +274,7 @@ public class RestoreTest {
   }
 
   private void createTheCopy(Operation run) throws InterruptedException {
+    var _ = run.step();
     var _ = run.step();
     var _ = run.step();
     var _ = run.step();

@@ -113,6 +113,9 @@ class RestoredObjectsTest {
     assertThat(restore.plan().blocked()).isEmpty();
     assertThat(api.requests()).allMatch(it -> it.startsWith("GET"));
     assertThat(restore.step()).isInstanceOf(StepResult.Begun.class);
+    if (!request.readOnly()) {
+      assertThat(restore.step()).asString().contains("STREAMS_NOT_RESTORED");
+    }
     assertThat(restore.step()).isInstanceOf(StepResult.Applied.class);
     assertThat(restore.step()).isInstanceOf(StepResult.Applied.class);
 

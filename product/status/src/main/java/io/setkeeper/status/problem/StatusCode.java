@@ -11,6 +11,7 @@ public enum StatusCode implements DiagnosticCode {
   BACKUP_DISABLED("The pods have no backup container"),
   BACKUP_DAMAGED("The integrity check found damage in a backup repository"),
   BACKUP_FAILED("Base backups or oplog archiving fail"),
+  BACKUP_IMPOSSIBLE("The set has no member that a base backup may lock, even if all are healthy"),
   BACKUP_LOST("Backups have disappeared from the repository, and nobody has acknowledged that"),
   BACKUP_MISSING("There is no backup, and no backup container reports progress"),
   BACKUP_POSTPONED("A base backup was postponed, and is retried automatically"),

@@ -54,8 +54,16 @@ public final class Resize {
    * @param votes whether the member has a vote
    * @param held whether this plan keeps the member from voting
    * @param primary whether the member is the primary
+   * @param delayed whether the member is delayed
    */
-  public record Volume(int ordinal, boolean fits, boolean votes, boolean held, boolean primary) {}
+  public record Volume(
+      int ordinal, boolean fits, boolean votes, boolean held, boolean primary, boolean delayed) {
+
+    /** The volume of a member without a delay. */
+    public Volume(int ordinal, boolean fits, boolean votes, boolean held, boolean primary) {
+      this(ordinal, fits, votes, held, primary, false);
+    }
+  }
 
   /**
    * The steps that are left where the volumes can grow. The StatefulSet comes last: a new pod then
@@ -89,7 +97,7 @@ public final class Resize {
     if (!templateFits) {
       steps.add(new ResizeStep.ReplaceStatefulSet());
     }
-    for (Volume volume : volumes.stream().sorted(ORDER).toList()) {
+    for (Volume volume : inOrder(volumes)) {
       if (!volume.fits()) {
         if (volume.votes()) {
           steps.add(new ResizeStep.TakeVote(volume.ordinal()));
@@ -101,6 +109,26 @@ public final class Resize {
       }
     }
     return List.copyOf(steps);
+  }
+
+  /**
+   * A delayed member continues from the time of its own sync, so another member's oplog must reach
+   * back to that. If it came first, all new oplogs would begin later, and it would be too stale at
+   * its next restart. If it came last, its old volume would have the same problem. So it comes
+   * directly before the last of the others.
+   */
+  private static List<Volume> inOrder(List<Volume> volumes) {
+    List<Volume> order = new ArrayList<>(volumes.stream().sorted(ORDER).toList());
+    List<Volume> delayed = order.stream().filter(it -> it.delayed() && !it.held()).toList();
+    order.removeAll(delayed);
+    int last =
+        order.stream()
+            .filter(it -> !it.fits() && !it.held())
+            .mapToInt(order::indexOf)
+            .max()
+            .orElse(order.size());
+    order.addAll(last, delayed);
+    return order;
   }
 
   /**

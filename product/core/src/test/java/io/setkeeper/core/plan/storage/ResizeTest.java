@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ResizeTest {
   /** A healthy set that follows each step. Its primary steps down when it loses its vote. */
@@ -122,6 +124,21 @@ class ResizeTest {
                 new Volume(2, false, true, false, false)));
 
     assertThat(steps(ordered, false)).startsWith(new ResizeStep.TakeVote(1));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 3, '2 1 3 0'", "3, 0, '2 1 0 3'", "1, 2, '3 0 2 1'"})
+  void aDelayedMemberSyncsAfterTheFirstNewOplogBeginsAndBeforeTheLastOldOneIsDeleted(
+      int primary, int delayed, String order) {
+    List<Volume> volumes =
+        IntStream.range(0, 4)
+            .mapToObj(i -> new Volume(i, false, i != delayed, false, i == primary, i == delayed))
+            .toList();
+
+    assertThat(Resize.renewing(true, volumes))
+        .filteredOn(ResizeStep.RenewVolume.class::isInstance)
+        .map(it -> Integer.toString(((ResizeStep.RenewVolume) it).ordinal()))
+        .containsExactly(order.split(" ", -1));
   }
 
   @Test

@@ -12,6 +12,7 @@ import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.OperationReason;
 import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.SetProcedure;
+import io.setkeeper.engine.SideEffects;
 import io.setkeeper.engine.StatefulSetPatches;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.json.Json;
@@ -67,6 +68,19 @@ final class AuthProcedure implements SetProcedure {
   @Override
   public List<StepReason> begin(ObservedSet set) {
     return checks(state(set)).notes();
+  }
+
+  @Override
+  public List<StepReason> sideEffects(ObservedSet set) {
+    AuthMode mode = PodAuthentication.modeOf(members.template(set));
+    List<StepReason> notes = new ArrayList<>();
+    if (mode != target) {
+      notes.addAll(SideEffects.ofRestarts(List.of(set)));
+    }
+    if (mode.compareTo(target) < 0) {
+      notes.addAll(SideEffects.ofNewCredentials(set));
+    }
+    return notes;
   }
 
   @Override

@@ -91,6 +91,11 @@ final class RenewalProcedure implements SetProcedure {
   }
 
   @Override
+  public List<StepReason> sideEffects(ObservedSet set) {
+    return renewal.isExpired() ? List.of() : rotation.sideEffects(set);
+  }
+
+  @Override
   public StepResult step(ObservedSet set) {
     if (mustStoreCa) {
       stored.beginChange(renewal.ca(), renewal.former().orElseThrow());

@@ -10,6 +10,7 @@ import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.RollOutChecks;
 import io.setkeeper.engine.SetProcedure;
+import io.setkeeper.engine.SideEffects;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.engine.cluster.DeploymentClient;
 import io.setkeeper.manifests.json.Json;
@@ -166,6 +167,20 @@ public final class RotationProcedure<R, S> implements SetProcedure {
         .keyFile()
         .map(entry -> RotationReason.NEEDS_HEALTH_AND_KEY.with(entry.key(), entry.secret()))
         .orElseGet(() -> RotationReason.NEEDS_HEALTH.with());
+  }
+
+  @Override
+  public List<StepReason> sideEffects(ObservedSet set) {
+    if (start.flatMap(Rotator.Start::nothingToDo).isPresent()) {
+      return List.of();
+    }
+    List<ObservedSet> restarting =
+        parts().stream().filter(it -> rotator.replacesPods(left(it))).map(Part::set).toList();
+    List<StepReason> notes = new ArrayList<>(SideEffects.ofRestarts(restarting));
+    if (rotator instanceof PasswordRotator) {
+      sets.forEach(it -> notes.addAll(SideEffects.ofNewCredentials(it)));
+    }
+    return notes;
   }
 
   @Override

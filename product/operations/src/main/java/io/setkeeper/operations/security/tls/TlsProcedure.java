@@ -14,6 +14,7 @@ import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.OperationReason;
 import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.SetProcedure;
+import io.setkeeper.engine.SideEffects;
 import io.setkeeper.engine.StatefulSetPatches;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.pod.PodTls;
@@ -100,6 +101,13 @@ final class TlsProcedure implements SetProcedure {
     }
     known.addAll(reader.warnings(set));
     return new Plan(state, steps, List.of(), known, List.of(TlsReason.STEPS_BEGIN_HEALTHY.with()));
+  }
+
+  @Override
+  public List<StepReason> sideEffects(ObservedSet set) {
+    return goal.steps(reader.template(set)).isEmpty()
+        ? List.of()
+        : SideEffects.ofRestarts(List.of(set));
   }
 
   @Override

@@ -27,6 +27,7 @@ import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.RandomSecrets;
 import io.setkeeper.engine.SetClient;
 import io.setkeeper.engine.SetProcedure;
+import io.setkeeper.engine.SideEffects;
 import io.setkeeper.engine.SiteReason;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.engine.cluster.DeploymentClient;
@@ -142,6 +143,11 @@ public final class UserPasswordProcedure implements SetProcedure {
         new RemedyCommands(target.runtime(), target.set().namespace())
             .copyToStandby(name, "username", "password");
     return set.sites().map(_ -> SiteReason.COPY_USER.with(name, copy)).stream().toList();
+  }
+
+  @Override
+  public List<StepReason> sideEffects(ObservedSet set) {
+    return SideEffects.ofNewCredentials(set);
   }
 
   @Override

@@ -15,6 +15,7 @@ import io.setkeeper.engine.OperationReason;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.SetProcedure;
+import io.setkeeper.engine.SideEffects;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.engine.progress.OperationProgress;
 import io.setkeeper.manifests.drift.ChartValues;
@@ -165,6 +166,16 @@ public final class ConversionProcedure implements SetProcedure {
       found.addAll(objects(now).obstacles());
     }
     return found;
+  }
+
+  @Override
+  public List<StepReason> sideEffects(ObservedSet set) {
+    if (set.view().cluster().isPresent()) {
+      return List.of();
+    }
+    List<StepReason> notes = new ArrayList<>(SideEffects.ofRestarts(List.of(set)));
+    set.status().backup().ifPresent(_ -> notes.add(ConversionReason.BACK_UP.with()));
+    return notes;
   }
 
   @Override

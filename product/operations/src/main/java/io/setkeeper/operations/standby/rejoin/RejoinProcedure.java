@@ -17,6 +17,7 @@ import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.Procedure;
 import io.setkeeper.engine.RollbackFilesReason;
 import io.setkeeper.engine.SetClient;
+import io.setkeeper.engine.SideEffects;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.engine.ToleranceNotes;
 import io.setkeeper.engine.ToleranceReason;
@@ -159,6 +160,11 @@ public final class RejoinProcedure implements Procedure<FencedSite> {
   @Override
   public Optional<StepResult> urgentStep() {
     return writes.filter(it -> !it.isSaved()).map(it -> running(it.saveMore(client)));
+  }
+
+  @Override
+  public List<StepReason> sideEffects(FencedSite site) {
+    return site.hasBegun() ? List.of() : SideEffects.ofRejoin(site.set().statefulSet());
   }
 
   @Override

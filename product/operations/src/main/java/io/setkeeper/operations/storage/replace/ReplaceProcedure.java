@@ -16,6 +16,7 @@ import io.setkeeper.engine.OperationReason;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.SetProcedure;
+import io.setkeeper.engine.SideEffects;
 import io.setkeeper.engine.StatefulSetPatches;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.engine.ToleranceNotes;
@@ -168,6 +169,14 @@ public final class ReplaceProcedure implements SetProcedure {
       renewal.check(member);
     }
     return plan.notes();
+  }
+
+  @Override
+  public List<StepReason> sideEffects(ObservedSet set) {
+    MemberObjects member = member(set);
+    return state(member).stage() == Stage.RENEWED
+        ? List.of()
+        : SideEffects.ofNewVolumes(set, List.of(member.name()));
   }
 
   @Override

@@ -61,7 +61,8 @@ record MemberVolumes(ObservedSet set, DesiredVolume wanted, Map<String, JsonNode
         VoteHold.isOn(set, ordinal),
         set.primary()
             .filter(in -> member.filter(m -> m.id() == in.selfId()).isPresent())
-            .isPresent());
+            .isPresent(),
+        member.filter(it -> it.delaySecs() > 0).isPresent());
   }
 
   /** The members and pods, as the plan needs them. */

@@ -17,6 +17,7 @@ import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.RollbackFilesReason;
 import io.setkeeper.engine.SetClient;
 import io.setkeeper.engine.SetProcedure;
+import io.setkeeper.engine.SideEffects;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.engine.ToleranceNotes;
 import io.setkeeper.manifests.json.Json;
@@ -175,6 +176,23 @@ public final class ResizeProcedure implements SetProcedure {
   private Optional<ObjectNode> storageClass(String name) {
     return Kube.ifAllowed(() -> target.kube().find(Ref.to(Kind.STORAGE_CLASS, "", name)))
         .orElseGet(() -> Optional.of(Json.object().put("allowVolumeExpansion", true)));
+  }
+
+  @Override
+  public List<StepReason> sideEffects(ObservedSet set) {
+    MemberVolumes volumes = volumes(set);
+    List<String> pods =
+        left(volumes).stream()
+            .filter(ResizeStep.RenewVolume.class::isInstance)
+            .map(it -> volumes.pod(((ResizeStep.RenewVolume) it).ordinal()))
+            .toList();
+    if (pods.isEmpty()) {
+      return List.of();
+    }
+    List<StepReason> notes = new ArrayList<>(SideEffects.ofLastOldVolumes(set, pods));
+    notes.addAll(
+        SideEffects.ofVolumeSize(set.statefulSet(), client.template(set), volumes.wanted().size()));
+    return notes;
   }
 
   @Override

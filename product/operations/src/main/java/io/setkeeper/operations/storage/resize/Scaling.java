@@ -7,6 +7,7 @@ import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.SiteRole;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.engine.RollbackFilesReason;
+import io.setkeeper.engine.SideEffects;
 import io.setkeeper.engine.ToleranceNotes;
 import io.setkeeper.engine.ToleranceReason;
 import io.setkeeper.engine.wording.Wording;
@@ -120,6 +121,16 @@ public record Scaling(
             .toList();
     return RollbackFilesReason.of(leaving).stream()
         .map(new Wording(runtime, set.get())::of)
+        .toList();
+  }
+
+  /** What the change costs the set: see {@link SideEffects}. */
+  public List<String> sideEffects(RuntimeTarget runtime) {
+    return MongoSet.of(current).stream()
+        .flatMap(
+            set ->
+                SideEffects.ofScaling(current, scaled(), situation).stream()
+                    .map(it -> "Note: " + new Wording(runtime, set).of(it)))
         .toList();
   }
 

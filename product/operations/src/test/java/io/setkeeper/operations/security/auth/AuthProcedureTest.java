@@ -90,6 +90,13 @@ class AuthProcedureTest {
   }
 
   @Test
+  void aDelayedMemberGetsTheNewUsersLate() {
+    set.members = set.members.stream().map(it -> it.id() == 2 ? it.withDelaySecs(60) : it).toList();
+
+    assertThat(operation(Change.ON).plan().notes()).asString().contains("USERS_LATE");
+  }
+
+  @Test
   void secretAndUserAreCreatedOnce() {
     List.of(Change.REQUIRE, Change.ON, Change.OFF, Change.OFF_FOR_CLIENTS, Change.ON)
         .forEach(this::run);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.plan.SecretRotationReason;
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.SiteRole;
 import io.setkeeper.engine.FakeSet;
 import io.setkeeper.engine.Operation;
@@ -13,8 +14,10 @@ import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.ProcedureFixture;
 import io.setkeeper.engine.SetProcedure;
+import io.setkeeper.engine.SideEffectReason;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.template.SecretEntry;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +53,17 @@ class RotationProcedureTest {
         objects,
         new PasswordRotator(
             password, Optional.of("staple"), objects, target.patches(), target.clock()));
+  }
+
+  @Test
+  void aDelayedMemberKeepsThePreviousPasswordForItsDelay() {
+    RotatingMembers objects = with("password", "horse");
+    objects.set.members =
+        List.of(
+            objects.set.members.getFirst(), Member.newcomer(1, FakeSet.host(1)).withDelaySecs(60));
+
+    assertThat(new Operation(() -> passwordRotation(objects)).plan().notes())
+        .contains(SideEffectReason.USERS_LATE.with("db-1", Duration.ofMinutes(1)));
   }
 
   @Test

@@ -96,6 +96,19 @@ class RejoinProcedureTest {
   }
 
   @Test
+  void theLossOfADelayedMembersDataAndOfTheOplogsIsNamedBeforeAnythingIsDeleted() {
+    set.annotations().put(Annotations.MEMBER + 2, "{\"delay\": 3600}");
+    OperationTarget target =
+        fixture.target(FakeSet.described("db", "rs0", 3, "data"), InstantSource.system());
+
+    assertThat(
+            new Operation(() -> new RejoinProcedure(target, new Members(), directory, answer))
+                .step())
+        .asString()
+        .contains("PAST_DATA_LOST{delay=PT1H, pod=db-2}", "STREAMS_ON_MEMBER");
+  }
+
+  @Test
   void aScaledDownVolumeIsRetainedBecauseItMayHaveTheLastWrites() {
     addScaledDownPvc();
 

@@ -16,6 +16,7 @@ import io.setkeeper.engine.OperationReason;
 import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.ProcedureFixture;
 import io.setkeeper.engine.RollbackFilesReason;
+import io.setkeeper.engine.SideEffectReason;
 import io.setkeeper.engine.SiteReason;
 import io.setkeeper.engine.StatefulSetPatches;
 import io.setkeeper.engine.StepResult;
@@ -57,6 +58,14 @@ class ReplaceProcedureTest {
   private final StatefulSetPatches patches = fixture.patches();
   private boolean wantsInitialSync;
   private Instant now = Instant.parse(DeadNodeSet.DEADLINE);
+
+  @Test
+  void changeStreamsAreNamedInThePlanAndBeforeTheFirstChange() {
+    StepReason note = SideEffectReason.STREAMS_ON_MEMBER.with(List.of("db-2"));
+
+    assertThat(operation().plan().notes()).contains(note);
+    assertThat(((StepResult.Begun) operation().step()).notes()).contains(note);
+  }
 
   @Test
   void theMemberOfADeadNodeGetsANewVolumeAndItsSettingsBack() {
