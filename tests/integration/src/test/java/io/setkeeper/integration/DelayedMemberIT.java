@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Operations on a set whose fourth member is delayed. The former release must be 6.0 or later. */
+/** Operations on a set with a delayed member. The former release must be 6.0 or later. */
 @Tag("long")
 @Needs({Need.MONGOD, Need.FORMER_MONGOD})
 class DelayedMemberIT {
@@ -52,6 +52,19 @@ class DelayedMemberIT {
     set.annotate(FOURTH, "{\"hidden\": true, \"delay\": 1}");
     set.cli().ok("upgrade", to, "--mongod", Cli.MONGOD);
     assertThat(set.restarts("mongo-3", "mongo")).isZero();
+  }
+
+  @Test
+  void authenticationIsRequiredInASetThatAlsoHasAnArbiter() {
+    set.runOnPrimary(
+        Document.parse("{setDefaultRWConcern: 1, defaultWriteConcern: {w: 'majority'}}"));
+    set.annotate("setkeeper.io/member-2", DELAYED);
+    addFourthMember("{\"arbiter\": true}");
+
+    assertThat(
+            set.cli()
+                .ok("auth", "on", "--require", "--ignore-clients", "--accept-double-writes", "--timeout=90s"))
+        .contains("majority writes wait", "mongo-2 gets new users", "without --transitionToAuth");
   }
 
   @Test

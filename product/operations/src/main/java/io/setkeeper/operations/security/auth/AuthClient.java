@@ -1,5 +1,6 @@
 package io.setkeeper.operations.security.auth;
 
+import io.setkeeper.core.state.Member;
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.plan.AuthMode;
@@ -126,6 +127,9 @@ final class AuthClient implements AuthMembers {
     List<ClientConnection> all = new ArrayList<>();
     boolean isBehindRouters = seen.view().cluster().isPresent() && !seen.isRouter();
     for (Pod pod : seen.snapshot().pods()) {
+      if (isArbiter(seen, pod)) {
+        continue;
+      }
       Optional<List<ClientConnection>> found =
           isBehindRouters ? client.directClients(pod) : ask(client, pod, AuthCommands::connections);
       if (found.isEmpty()) {
@@ -134,6 +138,14 @@ final class AuthClient implements AuthMembers {
       all.addAll(found.get());
     }
     return Optional.of(all);
+  }
+
+  /** An arbiter lists no connections, and serves no data to clients. */
+  private static boolean isArbiter(ObservedSet seen, Pod pod) {
+    return seen.primary()
+        .flatMap(it -> it.config().member(pod.host()))
+        .filter(Member::arbiterOnly)
+        .isPresent();
   }
 
   @Override
