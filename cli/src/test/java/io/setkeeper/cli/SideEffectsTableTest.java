@@ -89,7 +89,7 @@ class SideEffectsTableTest {
     return operations.stream().flatMap(it -> it.stream().skip(1));
   }
 
-  private List<String> proofs() {
+  private List<String> references() {
     return notes.stream().flatMap(it -> wordsOfComment(it.getLast())).toList();
   }
 
@@ -126,11 +126,11 @@ class SideEffectsTableTest {
     Map<String, List<Path>> sources = sources();
 
     assertThat(notes).allMatch(it -> wordsOfComment(it.getLast()).findAny().isPresent());
-    for (String proof : proofs()) {
-      String[] names = proof.split("[.#]", 2);
-      String declaration = (proof.contains("#") ? " void " : "  ") + names[1] + "(";
+    for (String reference : references()) {
+      String[] names = reference.split("[.#]", 2);
+      String declaration = (reference.contains("#") ? " void " : "  ") + names[1] + "(";
       assertThat(sources.getOrDefault(names[0] + ".java", List.of()))
-          .as(proof)
+          .as(reference)
           .anySatisfy(it -> assertThat(it).content(UTF_8).contains(declaration));
     }
   }
@@ -147,7 +147,7 @@ class SideEffectsTableTest {
     assertThat(List.of(SideEffectReason.values()))
         .filteredOn(it -> !kindsOfMember.contains(it))
         .map(it -> "SideEffectReason." + it)
-        .isSubsetOf(proofs());
+        .isSubsetOf(references());
   }
 
   /** The Java files by name. The builds of other modules may be changing their own directories. */

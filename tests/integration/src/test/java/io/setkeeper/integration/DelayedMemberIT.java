@@ -63,7 +63,13 @@ class DelayedMemberIT {
 
     assertThat(
             set.cli()
-                .ok("auth", "on", "--require", "--ignore-clients", "--accept-double-writes", "--timeout=90s"))
+                .ok(
+                    "auth",
+                    "on",
+                    "--require",
+                    "--ignore-clients",
+                    "--accept-double-writes",
+                    "--timeout=90s"))
         .contains("majority writes wait", "mongo-2 gets new users", "without --transitionToAuth");
   }
 

@@ -90,7 +90,7 @@ class UpgradeProcedureTest {
     StepReason wait = UpgradePlanReason.DELAYED_FEATURES.with("db-1", Duration.ofHours(1), V7);
     delayMember(() -> Optional.of(new Compatibility(set.versions.release(), V5, false)));
     assertThat(procedure("7.0", false).plan(reader.get()).steps())
-        .map(it -> it.notes().stream().anyMatch(note -> note.code() == wait.code()))
+        .map(it -> it.notes().stream().anyMatch(note -> note.equals(wait)))
         .containsExactly(false, false, true);
 
     assertThat(upgrade("7.0", false)).endsWith(new StepResult.Waiting(wait));

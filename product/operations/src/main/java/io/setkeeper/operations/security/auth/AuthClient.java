@@ -1,10 +1,10 @@
 package io.setkeeper.operations.security.auth;
 
-import io.setkeeper.core.state.Member;
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.ObservedSet;

@@ -170,9 +170,16 @@ public final class SpreadProcedure implements SetProcedure {
         yield plan(
             set,
             replacement.after(List.of(room)).steps().stream().map(Plan.Step::what).toList(),
-            SpreadMessages.ofReplacement(replacement.notes()));
+            replacementNotes(move, set));
       }
     };
+  }
+
+  /** The way of a move is known only when it begins, so its side effects are among these notes. */
+  private List<StepReason> replacementNotes(Move move, ObservedSet set) {
+    ReplaceProcedure replacement = replacement(move);
+    return SpreadMessages.ofReplacement(
+        replacement.plan(set).noting(replacement.sideEffects(set)).notes());
   }
 
   private static Plan plan(ObservedSet set, List<StepReason> steps, List<StepReason> notes) {
@@ -306,9 +313,9 @@ public final class SpreadProcedure implements SetProcedure {
       return new StepResult.Waiting(obstacle.get());
     }
     List<StepReason> notes =
-        move.way() == Move.Way.VOLUME ? replacement(move).plan(set).notes() : List.of();
+        move.way() == Move.Way.VOLUME ? replacementNotes(move, set) : List.of();
     patches.annotate(set, new RecordedMove(move, clock.instant(), isAutomatic).begun(set));
-    return new StepResult.Applied(SpreadMessages.begun(move), SpreadMessages.ofReplacement(notes));
+    return new StepResult.Applied(SpreadMessages.begun(move), notes);
   }
 
   private StepResult replace(Move move, ObservedSet set) {

@@ -1,5 +1,8 @@
-package io.setkeeper.core.state;
+package io.setkeeper.core.vitals;
 
+import io.setkeeper.core.state.Member;
+import io.setkeeper.core.state.OpTime;
+import io.setkeeper.core.state.Pod;
 import java.util.Optional;
 
 /**

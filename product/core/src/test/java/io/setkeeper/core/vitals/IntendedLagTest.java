@@ -1,7 +1,12 @@
-package io.setkeeper.core.state;
+package io.setkeeper.core.vitals;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.Member;
+import io.setkeeper.core.state.MongodContainer;
+import io.setkeeper.core.state.OpTime;
+import io.setkeeper.core.state.Pod;
 import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
