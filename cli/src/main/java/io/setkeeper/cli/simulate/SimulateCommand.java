@@ -68,6 +68,11 @@ public final class SimulateCommand implements Callable<Integer> {
   @Option(names = "--standby", description = "Runs seeds with an active site and a standby.")
   private boolean standby;
 
+  @Option(
+      names = "--spread",
+      description = "Runs seeds in which members share nodes and zones, and are spread again.")
+  private boolean spread;
+
   @Mixin private FormatOption format = new FormatOption();
 
   @Override
@@ -76,10 +81,20 @@ public final class SimulateCommand implements Callable<Integer> {
       refuseWithMutants();
       return Mutants.run(format.isJson(), streams.out());
     }
-    Optional<Long> from = standby ? Optional.of(Campaign.firstStandbySeed(first)) : first;
     SimulationRequest order =
-        SimulationRequest.of(seeds, from, minutes, trace, report, format.isJson());
+        SimulationRequest.of(seeds, firstSeed(), minutes, trace, report, format.isJson());
     return SimulationRun.run(order, streams.out());
+  }
+
+  private Optional<Long> firstSeed() {
+    if (standby && spread) {
+      throw new CommandException(
+          "--standby and --spread run different seeds", "Omit one of the two options");
+    }
+    if (spread) {
+      return Optional.of(Campaign.firstSharedNodesSeed(first));
+    }
+    return standby ? Optional.of(Campaign.firstStandbySeed(first)) : first;
   }
 
   private void refuseWithMutants() {

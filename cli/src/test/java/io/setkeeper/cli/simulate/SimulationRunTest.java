@@ -67,6 +67,18 @@ class SimulationRunTest {
   }
 
   @Test
+  void spreadRunsASeedWithSharedNodes() {
+    assertThat(run("simulate", "--spread", "--seed", "1", "--trace")).isZero();
+    assertThat(out.toString()).contains("is scheduled to node-");
+  }
+
+  @Test
+  void spreadAndStandbyExcludeEachOther() {
+    assertThat(run("simulate", "--spread", "--standby")).isEqualTo(2);
+    assertThat(err.toString()).contains("Omit one of the two options");
+  }
+
+  @Test
   void jsonHasTheSameFacts() {
     assertThat(
             SimulationRun.json(new Campaign(1, 2_000), report(Optional.of(VIOLATING), List.of()))

@@ -22,12 +22,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
  * The simulated nodes. They start pods, restart crashed containers, and terminate pods as a kubelet
  * does: preStop hook, SIGTERM, and SIGKILL after the grace period. Volumes outlive pods. Each pod
- * has its own machine.
+ * has its own machine, unless there is a {@link Scheduler}.
  */
 public final class Nodes {
   /**
@@ -81,6 +82,7 @@ public final class Nodes {
   private boolean namesNodes;
   private boolean hasRestartProbe;
   private Optional<InitContainer> init = Optional.empty();
+  private Predicate<PodRun> scheduler = _ -> true;
 
   public Nodes(
       ApiServer api,
@@ -111,6 +113,11 @@ public final class Nodes {
 
   public void use(InitContainer container) {
     init = Optional.of(container);
+  }
+
+  /** Lets a pod start only when this has found a node for it. */
+  void scheduleWith(Predicate<PodRun> binds) {
+    scheduler = binds;
   }
 
   /** Starts the StatefulSet controller. */
@@ -413,6 +420,10 @@ public final class Nodes {
       finish(pod);
       return;
     }
+    if (!scheduler.test(pod)) {
+      timeline.after(1_000, () -> start(pod));
+      return;
+    }
     String ip = mongods.newAddress();
     pod.ip = Optional.of(ip);
     mongods.name(Names.at(ip), pod.place());
@@ -624,7 +635,7 @@ public final class Nodes {
   }
 
   /** Adds an event. Its text begins with the pod's name and continues with {@code what}. */
-  private void trace(PodRun pod, String what) {
+  void trace(PodRun pod, String what) {
     if (trace.isRecording()) {
       trace.add(timeline.now(), "pod/" + pod.place(), Trace.Kind.POD, pod.place() + what);
     }

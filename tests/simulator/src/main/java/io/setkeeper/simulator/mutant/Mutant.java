@@ -10,6 +10,8 @@ import io.setkeeper.core.plan.KeyStep;
 import io.setkeeper.core.plan.SetState;
 import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.plan.TlsUse;
+import io.setkeeper.core.plan.spread.Placeholder;
+import io.setkeeper.core.plan.spread.SpreadStep.Change;
 import io.setkeeper.core.plan.storage.ReplaceStep;
 import io.setkeeper.core.plan.storage.ResizeStep;
 import io.setkeeper.core.reconcile.Fencing;
@@ -572,7 +574,94 @@ public enum Mutant implements KeeperMutation {
   LEAVES_THE_OLD_PRIMARY(
       "lets its primary continue after another member has met the promoted site",
       "old-site-stops",
-      (s, d) -> SnapshotChanges.suppress(d, Fencing.RULE));
+      (s, d) -> SnapshotChanges.suppress(d, Fencing.RULE)),
+
+  MOVES_IN_A_SICK_SET(
+      "moves a member while another one is unavailable",
+      "moved-while-healthy",
+      PlanMutation.seeing(set -> new SetState(set.rollOut(), set.versions(), Optional.empty()))),
+
+  MOVES_A_VOTERS_VOLUME(
+      "gives a member a volume elsewhere without taking its vote",
+      "voters-keep-their-volumes",
+      PlanMutation.skipping(ReplaceStep.TAKE_VOTE::equals)),
+
+  FORCES_A_MOVE(
+      "force-deletes a moved pod whose node is silent",
+      "no-forced-deletion",
+      PlanMutation.spreading(SpreadFlaws::withForce)),
+
+  MOVES_WITHOUT_ROOM(
+      "assumes that every trial pod finds a node",
+      "room-is-reserved",
+      SpreadFlaws.trusting((_, it) -> it.role() == Placeholder.Role.TRIAL)),
+
+  TRIES_BEFORE_BLOCKING(
+      "creates the trial pods before the blockers run",
+      "room-is-reserved",
+      SpreadFlaws.trusting(
+          (s, it) -> it.role() == Placeholder.Role.BLOCKER && s.begun().isEmpty())),
+
+  TRUSTS_ITS_BLOCKERS(
+      "does not check the blockers again before it deletes",
+      "moves-help",
+      SpreadFlaws.trusting(
+          (s, it) -> it.role() == Placeholder.Role.BLOCKER && s.begun().isPresent())),
+
+  TRUSTS_OLD_PLACEHOLDERS(
+      "deletes a pod when its placeholders are about to expire",
+      "room-is-reserved",
+      SpreadFlaws.withYoungPlaceholders()),
+
+  TRUSTS_AN_OLD_MOVE(
+      "does not check that a recorded move still helps",
+      "moves-help",
+      PlanMutation.spreading(SpreadFlaws::withoutSecondLook)),
+
+  MOVES_BETWEEN_TWO_PLACES(
+      "moves a pod although there is no third node or zone",
+      "moves-help",
+      SpreadFlaws.trusting(SpreadFlaws::isSecondTrial)),
+
+  MOVES_ANY_VOTE(
+      "moves a vote without asking who gets it", "moves-help", SpreadFlaws.withAnyVote()),
+
+  UNBLOCKS_EARLY(
+      "deletes the blockers before the new pod has a node",
+      "moves-help",
+      SpreadFlaws.replacing(Change.DELETE_TRIALS, Change.DELETE_PLACEHOLDERS)),
+
+  BLOCKS_A_SICK_SET(
+      "keeps its blockers while it waits for a healthy set",
+      "no-member-stranded",
+      PlanMutation.spreading(SpreadFlaws::withoutCleanUp)),
+
+  BLOCKS_A_PENDING_POD(
+      "keeps its blockers although the new pod finds no node",
+      "no-member-stranded",
+      SpreadFlaws.withYoungPod()),
+
+  BLOCKS_FOREVER(
+      "creates placeholders that never expire",
+      "no-member-stranded",
+      PlanMutation.skipping(Placeholder.LIFETIME::equals)),
+
+  HOLDS_A_VOTE("never cancels the move of a vote", "votes-return", SpreadFlaws.withYoungMove()),
+
+  IGNORES_THE_OPT_OUT(
+      "continues an automatic move that is no longer allowed",
+      "moved-on-request",
+      SpreadFlaws.withOptIn()),
+
+  FORGETS_ITS_MOVES(
+      "moves a pod again that has returned to a crowded place",
+      "no-loop-of-moves",
+      SpreadFlaws.withoutMovedPods()),
+
+  GIVES_UP_AT_ONCE(
+      "rules out every move of a pod without a trial",
+      "spread-in-the-end",
+      SpreadFlaws.replacing(Change.CREATE_TRIALS, Change.RULE_OUT));
 
   private final String does;
   private final String caughtBy;
@@ -646,6 +735,11 @@ public enum Mutant implements KeeperMutation {
   /** Whether only a run with two sites detects the mutant. */
   boolean needsStandby() {
     return EnumSet.range(KEEPS_THE_TERM, LEAVES_THE_OLD_PRIMARY).contains(this);
+  }
+
+  /** Whether only a run with shared nodes detects the mutant. */
+  boolean needsSharedNodes() {
+    return EnumSet.range(MOVES_IN_A_SICK_SET, GIVES_UP_AT_ONCE).contains(this);
   }
 
   /** The invariant that detects the mutant. */

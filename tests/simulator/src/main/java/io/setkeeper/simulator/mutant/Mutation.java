@@ -75,6 +75,9 @@ public final class Mutation {
     if (mutant.needsStandby()) {
       return Simulation.run(Simulation.standbySeed(seed), mutant, Trace.silent());
     }
+    if (mutant.needsSharedNodes()) {
+      return Simulation.run(Simulation.sharedNodesSeed(seed), mutant, Trace.silent());
+    }
     if (mutant.needsSource()) {
       return Simulation.runMigration(seed, mutant, Trace.silent());
     }

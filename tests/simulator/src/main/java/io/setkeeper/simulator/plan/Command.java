@@ -10,7 +10,7 @@ import io.setkeeper.simulator.time.SeededRandom;
  * {@link Next} that its task returns. Now and then it is killed, and called again later.
  */
 public final class Command {
-  private static final long EVERY = 2_000;
+  static final long EVERY = 2_000;
 
   private final SimulatedCluster cluster;
   private final SeededRandom random;
@@ -72,8 +72,21 @@ public final class Command {
       SeededRandom random,
       PlanMutation mutation,
       long delay) {
-    Command command = new Command(cluster, random, mutation, task);
-    cluster.after(delay, command::run);
+    return after(delay, new Command(cluster, random, mutation, task));
+  }
+
+  /** Calls the command that spreads a set after so many milliseconds. */
+  public static Command spread(
+      Spreading task,
+      SimulatedCluster cluster,
+      SeededRandom random,
+      PlanMutation mutation,
+      long delay) {
+    return after(delay, new Command(cluster, random, mutation, task));
+  }
+
+  private static Command after(long delay, Command command) {
+    command.cluster.after(delay, command::run);
     return command;
   }
 

@@ -33,6 +33,13 @@ final class MemberReplacement implements Task<ReplaceStep> {
     this.moves = new VolumeMoves(cluster);
   }
 
+  /** The replacement of a member that another task has chosen. */
+  static MemberReplacement of(SimulatedCluster cluster, int ordinal) {
+    MemberReplacement task = new MemberReplacement(cluster, cluster.random());
+    task.chosen = OptionalInt.of(ordinal);
+    return task;
+  }
+
   /** Chooses the member, as soon as there is a set. */
   @Override
   public void actAsUser() {
@@ -80,7 +87,7 @@ final class MemberReplacement implements Task<ReplaceStep> {
   }
 
   /** A simulated pod always has its PVC. */
-  private ReplaceState state() {
+  ReplaceState state() {
     int ordinal = chosen.orElseThrow();
     return new ReplaceState(
         new SetReader(cluster).snapshot(),

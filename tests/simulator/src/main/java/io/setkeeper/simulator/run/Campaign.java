@@ -2,6 +2,7 @@ package io.setkeeper.simulator.run;
 
 import io.setkeeper.simulator.keeper.KeeperMutation;
 import io.setkeeper.simulator.mark.ExpectedMarks;
+import io.setkeeper.simulator.mark.SpreadMarks;
 import io.setkeeper.simulator.mark.StandbyMarks;
 import io.setkeeper.simulator.trace.Trace;
 import java.time.Duration;
@@ -91,8 +92,17 @@ public record Campaign(
         number.orElseGet(() -> ThreadLocalRandom.current().nextLong(1L << 30, 1L << 50)));
   }
 
+  /** The first seed of a campaign with shared nodes: a new one, unless a number is given. */
+  public static long firstSharedNodesSeed(Optional<Long> number) {
+    return Simulation.sharedNodesSeed(
+        number.orElseGet(() -> ThreadLocalRandom.current().nextLong(1L << 30, 1L << 48)));
+  }
+
   private List<String> expectedMarks() {
-    return first >= Simulation.STANDBY_SEEDS ? StandbyMarks.all() : ExpectedMarks.marks();
+    if (first >= Simulation.STANDBY_SEEDS) {
+      return StandbyMarks.all();
+    }
+    return first >= Simulation.SHARED_NODES_SEEDS ? SpreadMarks.all() : ExpectedMarks.marks();
   }
 
   /** The state of a running campaign. */

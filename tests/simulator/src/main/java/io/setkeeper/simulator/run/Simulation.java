@@ -18,11 +18,13 @@ import io.setkeeper.simulator.migration.MigrationRun;
 import io.setkeeper.simulator.mongod.SimulatedMongod;
 import io.setkeeper.simulator.plan.Command;
 import io.setkeeper.simulator.sharding.ShardingRun;
+import io.setkeeper.simulator.spread.SpreadRun;
 import io.setkeeper.simulator.standby.StandbyRun;
 import io.setkeeper.simulator.time.SeededRandom;
 import io.setkeeper.simulator.trace.Trace;
 import io.setkeeper.simulator.users.UserEdits;
 import io.setkeeper.simulator.users.UserInvariants;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -44,6 +46,9 @@ import java.util.stream.Stream;
 public final class Simulation {
   /** The seeds from this one on have two sites. No lower seed has. */
   public static final long STANDBY_SEEDS = 5_000_000_000_000_000L;
+
+  /** The seeds from this one on, below those with two sites, have pods that share nodes. */
+  public static final long SHARED_NODES_SEEDS = 4_600_000_000_000_000L;
 
   private static final long FAULTS_END = 180_000;
   private static final long CALM = 120_000;
@@ -107,6 +112,9 @@ public final class Simulation {
       return runStandby(seed, mutation, trace);
     }
     boolean seeding = seed % SEEDING_EVERY == SEEDING_REMAINDER;
+    if (seed >= SHARED_NODES_SEEDS) {
+      return runOnSharedNodes(seed, mutation, trace, seeding);
+    }
     return seed % MIGRATION_EVERY == 0
         ? runMigration(seed, mutation, trace, seeding)
         : runOwnSet(seed, mutation, trace, seeding);
@@ -129,6 +137,37 @@ public final class Simulation {
   /** Maps a number to a seed with two sites. Such a seed, or a negative number, stays as it is. */
   public static long standbySeed(long number) {
     return number < 0 || number >= STANDBY_SEEDS ? number : STANDBY_SEEDS + number;
+  }
+
+  /** Maps a number to a seed with shared nodes. Such a seed, or a negative number, stays. */
+  public static long sharedNodesSeed(long number) {
+    return number < 0 || (number >= SHARED_NODES_SEEDS && number < STANDBY_SEEDS)
+        ? number
+        : SHARED_NODES_SEEDS + number % (STANDBY_SEEDS - SHARED_NODES_SEEDS);
+  }
+
+  private static Result runOnSharedNodes(
+      long seed, KeeperMutation mutation, Trace trace, boolean seeding) {
+    SeededRandom random = new SeededRandom(seed);
+    int replicas = random.oneOf(List.of(3, 3, 3, 3, 4, 4, 5, 6));
+    AnnotationSpec annotations =
+        replicas > 4 && random.happens(0.2)
+            ? StatefulSetEdits.arbiter(2).apply(AnnotationSpec.NONE)
+            : AnnotationSpec.NONE;
+    SimulationSettings settings =
+        SimulationSettings.randomized(random.split(), annotations, mutation);
+    SimulatedCluster cluster = new SimulatedCluster(settings.replicas(replicas), random, trace);
+    if (seed % SPREAD_EVERY == 0) {
+      cluster.spreadOverNodes();
+    }
+    if (seeding) {
+      SimulatedSeeding.withRandomBackups(cluster, random.split(), mutation.seeding());
+    }
+    long wholeAfter =
+        new SpreadRun(cluster, random.split(), mutation.plans()).run()
+            ? untilWhole(cluster, cluster::lacks, CHECK, CALM)
+            : -1;
+    return result(seed, cluster, cluster.violation(), wholeAfter);
   }
 
   /** Runs a seed with pods that join a source. */
