@@ -77,7 +77,7 @@ public final class KubernetesPermissions {
           + " persistentvolumeclaims, get, list and delete on pods, get on configmaps and"
           + " leases.coordination.k8s.io, and get and create on pods/portforward";
 
-  public static final String TO_SPREAD = "create on pods, " + TO_REPLACE;
+  public static final String TO_SPREAD = "create on pods, list on events, " + TO_REPLACE;
 
   private static final String TO_COPY =
       "get, create and delete on namespaces; in the set's namespace get and list on"

@@ -35,7 +35,7 @@ public record PlaceholderPod(JsonNode statefulSet, String topologyKey, Duration 
           "tolerations");
 
   private static final List<String> SCHEDULING =
-      List.of("affinity", "topologySpreadConstraints", "schedulerName");
+      List.of("affinity", "topologySpreadConstraints", "schedulerName", "resources");
 
   /**
    * A pod that keeps a member's next pod, and the trial pods, away from the topology of a node. It
@@ -44,8 +44,8 @@ public record PlaceholderPod(JsonNode statefulSet, String topologyKey, Duration 
   public ObjectNode blocker(String name, String node, String member) {
     ObjectNode pod = pod(name, ADMISSION);
     ObjectNode resources = Json.object();
-    resources.putObject("requests").put("cpu", "0").put("memory", "0");
-    resources.putObject("limits").put("cpu", "100m").put("memory", "32Mi");
+    resources.putObject("requests").put("cpu", "50m").put("memory", "32Mi");
+    resources.set("limits", resources.get("requests").deepCopy());
     ObjectNode spec = Json.with(pod, "spec").put("nodeName", node);
     spec.putArray("containers").add(sleeping(PodEditor.named("idle").set("resources", resources)));
     repel(spec, WellKnownKeys.POD_NAME, member);
@@ -66,14 +66,14 @@ public record PlaceholderPod(JsonNode statefulSet, String topologyKey, Duration 
     ObjectNode spec = Json.with(pod, "spec");
     for (Container it : PodTemplate.of(statefulSet).allContainers()) {
       ObjectNode copy = it.tree().deepCopy().asObject();
-      Json.list(spec, it.list()).add(sleeping(copy.retain("name", "resources", "restartPolicy")));
+      Json.list(spec, it.list()).add(sleeping(copy.retain("name", "resources", "ports", "restartPolicy")));
     }
     for (String pvc : pvcs) {
       ObjectNode volume = PodEditor.named("volume-" + pvcs.indexOf(pvc));
       volume.putObject("persistentVolumeClaim").put("claimName", pvc);
       Json.list(spec, "volumes").add(volume);
     }
-    topologies.forEach(terms -> restrict(spec, terms));
+    topologies.stream().filter(terms -> !terms.isEmpty()).forEach(terms -> restrict(spec, terms));
     repel(spec, Labels.TRIAL_OF, Json.name(statefulSet));
     return pod;
   }

@@ -122,10 +122,13 @@ public final class MaintenanceRun implements AutoCloseable {
     List<Duration> delays = new ArrayList<>();
     Set<String> spreading = new HashSet<>();
     for (MaintenanceTask task : tasks) {
-      if (!closed.contains(subject(task))) {
-        attempt(task, seen).ifPresent(delays::add);
+      // The sets of a sharded cluster take turns. One that has no room lets the next one continue.
+      boolean isSpread = task instanceof MaintenanceTask.Spread;
+      if (closed.contains(subject(task)) || (isSpread && !spreading.isEmpty())) {
+        continue;
       }
-      if (task instanceof MaintenanceTask.Spread && !closed.contains(subject(task))) {
+      attempt(task, seen).ifPresent(delays::add);
+      if (isSpread && !closed.contains(subject(task))) {
         spreading.add(task.statefulSet());
       }
     }

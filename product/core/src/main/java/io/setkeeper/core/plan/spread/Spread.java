@@ -164,12 +164,14 @@ public final class Spread {
   }
 
   /**
-   * After the deletion, the member needs the trial pods' room, and the blockers until it has it.
+   * The member's next pod needs the trial pods' room, and the blockers until it has it.
    */
   private static Optional<Next<SpreadStep>> release(SpreadState state, Begun begun) {
     Move move = begun.move();
     if (!state.placeholders(Role.TRIAL).isEmpty()) {
-      return Optional.of(step(Change.DELETE_TRIALS, move));
+      // A trial pod that names the member's PVCs could have them attached to its own node.
+      boolean isDue = move.way() == Move.Way.POD || state.isOldPodGone(move);
+      return isDue ? Optional.of(step(Change.DELETE_TRIALS, move)) : Optional.empty();
     }
     boolean isOverdue = state.newPod(move).isPresent() && begun.podAge().compareTo(SCHEDULING) > 0;
     return !state.placeholders().isEmpty() && (state.isScheduledAgain(move) || isOverdue)

@@ -69,6 +69,10 @@ public record SpreadState(
     return snapshot.pod(move.ordinal()).filter(it -> isOld(it, move) && !it.terminating());
   }
 
+  boolean isOldPodGone(Move move) {
+    return snapshot.pod(move.ordinal()).filter(it -> isOld(it, move)).isEmpty();
+  }
+
   /** The pod that has succeeded it. */
   Optional<Pod> newPod(Move move) {
     return snapshot.pod(move.ordinal()).filter(it -> !isOld(it, move));

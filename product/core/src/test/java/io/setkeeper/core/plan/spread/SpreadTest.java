@@ -191,6 +191,8 @@ class SpreadTest {
     obstacle = Optional.of("the config is not committed");
     assertThat(next()).isEqualTo("REPLACE");
     stage = Stage.DELETED;
+    assertThat(next()).as("the room is held while the old pod terminates").isEqualTo("REPLACE");
+    recreateOn(Placement.UNKNOWN);
     assertThat(next()).isEqualTo("DELETE_TRIALS");
     placeholders.clear();
     recreateOn(Placement.on("c"));

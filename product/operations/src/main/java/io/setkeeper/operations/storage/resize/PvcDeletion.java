@@ -1,11 +1,15 @@
 package io.setkeeper.operations.storage.resize;
 
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
@@ -31,8 +35,18 @@ public record PvcDeletion(Kube kube, String namespace) {
   /** Deletes the PVCs and then their pod. Kubernetes keeps a PVC until the pod is gone. */
   public void delete(List<JsonNode> pvcs, String pod) {
     Optional<ObjectNode> user = kube.find(pod(pod));
+    releaseFromTrials(pvcs);
     pvcs.forEach(old -> unlessGone(() -> kube.delete(pvc(Json.name(old)), old)));
     user.ifPresent(old -> unlessGone(() -> kube.delete(pod(pod), old)));
+  }
+
+  /** A trial pod that an interrupted {@code spread} has left would keep a PVC, even if it has ended. */
+  private void releaseFromTrials(List<JsonNode> pvcs) {
+    List<String> names = pvcs.stream().map(Json::name).toList();
+    kube.list(Kind.POD, namespace, Labels.TRIAL_OF).stream()
+        .filter(it -> Meta.labels(it).containsKey(Labels.TRIAL_OF))
+        .filter(it -> !Collections.disjoint(new PodObject(it).pvcs(), names))
+        .forEach(this::forceDelete);
   }
 
   /** Removes a pod without waiting for its kubelet. A successor of the same name stays. */

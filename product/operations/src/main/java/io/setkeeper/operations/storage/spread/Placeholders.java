@@ -31,8 +31,10 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * The placeholder pods of one StatefulSet. Their names are fixed, so that a Role can list them: the
  * trial pods have the numbers 0 and 1, and the blockers follow.
+ *
+ * @param isAutomatic whether {@code maintain} creates them
  */
-record Placeholders(Kube kube, Ref statefulSet) {
+record Placeholders(Kube kube, Ref statefulSet, boolean isAutomatic) {
   private static final int FIRST_BLOCKER = 2;
 
   /** An autoscaler has noticed a pending pod by then. */
@@ -51,6 +53,14 @@ record Placeholders(Kube kube, Ref statefulSet) {
               return new Placeholder(move, role(pod), state(new PodObject(pod), age), age);
             })
         .toList();
+  }
+
+  /** Whether a person's command may be using them. Two commands would delete each other's. */
+  boolean areOfPerson(Instant now) {
+    return pods().stream()
+        .filter(it -> Meta.created(it).plus(Placeholder.LIFETIME).isAfter(now))
+        .map(it -> Meta.annotation(it, Annotations.PLACEHOLDER_FOR))
+        .anyMatch(it -> RecordedMove.move(it).isPresent() && !Fields.flag(Json.parse(it), "automatic"));
   }
 
   private State state(PodObject pod, Duration age) {
@@ -115,7 +125,7 @@ record Placeholders(Kube kube, Ref statefulSet) {
 
   private void create(ObjectNode pod, Move move) {
     Json.with(pod, "metadata", "annotations")
-        .put(Annotations.PLACEHOLDER_FOR, RecordedMove.json(move).toString());
+        .put(Annotations.PLACEHOLDER_FOR, RecordedMove.json(move).put("automatic", isAutomatic).toString());
     try {
       kube.create(Ref.to(Kind.POD, statefulSet.namespace(), Json.name(pod)), pod);
     } catch (ApiException e) {

@@ -17,6 +17,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -31,17 +32,23 @@ public record RecordedMove(Move move, Instant begunAt, boolean isAutomatic) {
   /** For this long, no automatic move touches a node or zone that has a member which was moved. */
   private static final Duration QUIET = Duration.ofDays(7);
 
-  /** The unfinished move. That of a member that was scaled down counts again when it is back. */
+  /** In place of a time: a volume was deleted in vain, so only a person may try again. */
+  private static final String FAILED = "failed";
+
+  /** The unfinished move, also that of a member that was scaled down. */
   public static Optional<RecordedMove> of(ObservedSet set) {
-    return set.ordinals()
-        .mapToObj(ordinal -> Annotations.MOVED_MEMBER + ordinal)
+    return keys(set.statefulSet(), Annotations.MOVED_MEMBER)
         .flatMap(key -> set.annotation(key).map(text -> parse(key, text)).stream())
         .findFirst();
   }
 
   static boolean isIn(JsonNode statefulSet) {
+    return keys(statefulSet, Annotations.MOVED_MEMBER).findAny().isPresent();
+  }
+
+  private static Stream<String> keys(JsonNode statefulSet, String prefix) {
     return Fields.strings(statefulSet, "metadata", "annotations").keySet().stream()
-        .anyMatch(it -> it.startsWith(Annotations.MOVED_MEMBER));
+        .filter(it -> it.startsWith(prefix));
   }
 
   /** Whether {@code maintain} has begun a move, and has not finished it. */
@@ -96,7 +103,7 @@ public record RecordedMove(Move move, Instant begunAt, boolean isAutomatic) {
         .filter(
             ordinal ->
                 set.annotation(MOVED_AT + ordinal)
-                    .flatMap(MaintenanceAnnotations::time)
+                    .flatMap(it -> it.equals(FAILED) ? Optional.of(now) : MaintenanceAnnotations.time(it))
                     .filter(now.minus(QUIET)::isBefore)
                     .isPresent())
         .mapToObj(set::podName)
@@ -117,18 +124,29 @@ public record RecordedMove(Move move, Instant begunAt, boolean isAutomatic) {
                 : AnnotationPatch.NONE);
   }
 
-  /** A move of the pod alone holds no vote, so a hold would be that of another command. */
+  /** A person's move lets the CronJob move every member again. */
   AnnotationPatch ended(ObservedSet set) {
-    return AnnotationPatch.remove(Annotations.MOVED_MEMBER + move.ordinal())
-        .and(
-            move.way() == Move.Way.POD
-                ? AnnotationPatch.NONE
-                : new RebuildAnnotations(set, move.ordinal()).withdrawn());
+    if (!isAutomatic) {
+      return removed(set).and(AnnotationPatch.remove(keys(set.statefulSet(), MOVED_AT).toList()));
+    }
+    boolean wasInVain =
+        move.way() == Move.Way.VOLUME
+            && set.withZones().pod(move.ordinal()).flatMap(move.kind()::of).filter(move.avoided()::containsKey).isPresent();
+    return wasInVain ? removed(set).and(AnnotationPatch.set(MOVED_AT + move.ordinal(), FAILED)) : removed(set);
   }
 
+  /** A move that has cost the set a vote for a while counts as made, so it is not repeated. */
   AnnotationPatch cancelled(ObservedSet set) {
-    return ended(set)
-        .and(
-            isAutomatic ? AnnotationPatch.remove(MOVED_AT + move.ordinal()) : AnnotationPatch.NONE);
+    return isAutomatic && !VoteHold.isOn(set, move.ordinal())
+        ? removed(set).and(AnnotationPatch.remove(MOVED_AT + move.ordinal()))
+        : removed(set);
+  }
+
+  /** A move of the pod alone holds no vote, so a hold would be that of another command. */
+  private AnnotationPatch removed(ObservedSet set) {
+    AnnotationPatch record = AnnotationPatch.remove(Annotations.MOVED_MEMBER + move.ordinal());
+    return move.way() == Move.Way.POD
+        ? record
+        : record.and(new RebuildAnnotations(set, move.ordinal()).withdrawn());
   }
 }

@@ -53,6 +53,9 @@ final class SpreadMessages {
   }
 
   static StepReason ended(Move move, ObservedSet set) {
+    if (set.ordinals().noneMatch(it -> it == move.ordinal())) {
+      return SpreadReason.SCALED_DOWN.with(move.pod());
+    }
     return move.way() == Move.Way.VOTE
         ? SpreadReason.VOTE_MOVED.with(move.pod())
         : SpreadReason.MOVED.with(move.pod(), node(move, set).orElse("(none)"));

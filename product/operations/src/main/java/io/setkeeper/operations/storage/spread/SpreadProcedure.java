@@ -33,6 +33,7 @@ import io.setkeeper.operations.storage.replace.ReplaceProcedure;
 import io.setkeeper.operations.storage.replace.ReplaceRequest;
 import io.setkeeper.operations.storage.resize.InitialSync;
 import io.setkeeper.operations.storage.resize.VolumeReason;
+import io.setkeeper.operations.storage.resize.VoteHold;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -59,6 +60,7 @@ public final class SpreadProcedure implements SetProcedure {
   private final Map<Move, StepReason> ruledOut = new LinkedHashMap<>();
 
   private final Set<String> moved = new HashSet<>();
+  private final Set<Move> begun = new HashSet<>();
   private final Map<Move, ReplaceProcedure> replacements = new HashMap<>();
 
   /** Whether this call has seen or created placeholders, which it must not leave behind. */
@@ -71,7 +73,7 @@ public final class SpreadProcedure implements SetProcedure {
     this.clock = clock;
     this.isAutomatic = isAutomatic;
     this.reader = new MemberReader(patches.kube(), patches.statefulSet().namespace());
-    this.placeholders = new Placeholders(patches.kube(), patches.statefulSet());
+    this.placeholders = new Placeholders(patches.kube(), patches.statefulSet(), isAutomatic);
   }
 
   /**
@@ -130,9 +132,9 @@ public final class SpreadProcedure implements SetProcedure {
 
   @Override
   public Plan plan(ObservedSet set) {
-    Optional<Move> begun = RecordedMove.of(set).map(RecordedMove::move);
-    if (begun.isPresent()) {
-      Plan.Step rest = new Plan.Step(SpreadReason.RESUME.with(begun.get().pod()));
+    Optional<Move> recorded = RecordedMove.of(set).map(RecordedMove::move);
+    if (recorded.isPresent()) {
+      Plan.Step rest = new Plan.Step(SpreadReason.RESUME.with(recorded.get().pod()));
       return new Plan(List.of(), List.of(rest), List.of(), List.of(), List.of());
     }
     for (Move move : state(set).candidates()) {
@@ -239,6 +241,10 @@ public final class SpreadProcedure implements SetProcedure {
 
   @Override
   public StepResult step(ObservedSet set) {
+    if (isAutomatic && placeholders.areOfPerson(clock.instant())) {
+      hasPlaceholders = false;
+      return new StepResult.Done(List.of(SpreadReason.PERSON_SPREADS.with()));
+    }
     SpreadState state = state(set);
     hasPlaceholders = !state.placeholders().isEmpty();
     Next<SpreadStep> next = Spread.next(set.forPlan(), state);
@@ -315,6 +321,7 @@ public final class SpreadProcedure implements SetProcedure {
     List<StepReason> notes =
         move.way() == Move.Way.VOLUME ? replacementNotes(move, set) : List.of();
     patches.annotate(set, new RecordedMove(move, clock.instant(), isAutomatic).begun(set));
+    begun.add(move);
     return new StepResult.Applied(SpreadMessages.begun(move), notes);
   }
 
@@ -328,8 +335,8 @@ public final class SpreadProcedure implements SetProcedure {
   private StepResult cancel(Move move, ObservedSet set) {
     patches.annotate(set, RecordedMove.of(set).orElseThrow().cancelled(set));
     replacements.remove(move);
-    if (move.way() == Move.Way.VOTE) {
-      ruledOut.put(move, SpreadReason.VOTE_STAYS.with(move.pod()));
+    if (begun.contains(move) && VoteHold.isOn(set, move.ordinal())) {
+      ruledOut.put(move, SpreadReason.VOTE_RETURNED.with(move.pod()));
     }
     return new StepResult.Applied(SpreadReason.CANCELLED.with(move.pod()));
   }

@@ -23,8 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
  * read neither volumes nor StorageClasses, and relies on what the PVCs show.
  *
  * @param pvcs the PVCs that follow the pod
- * @param topologies for each new volume that can't be everywhere, the node selector terms of which
- *     one must match
+ * @param topologies for each other volume, the node selector terms of which one must match; none if it can be anywhere
  */
 record VolumeReach(List<String> pvcs, List<List<ObjectNode>> topologies) {
 
@@ -41,7 +40,22 @@ record VolumeReach(List<String> pvcs, List<List<ObjectNode>> topologies) {
           (canFollow.isPresent() ? SpreadReason.VOLUME_LOCAL : SpreadReason.VOLUME_UNKNOWN)
               .with(pod));
     }
-    return new VolumeReach(member.pvcs().stream().map(Json::name).toList(), List.of());
+    List<String> shared = new ArrayList<>();
+    List<List<ObjectNode>> topologies = new ArrayList<>();
+    for (JsonNode pvc : member.pvcs()) {
+      if (!Fields.texts(pvc, "spec", "accessModes").contains("ReadWriteOncePod")) {
+        shared.add(Json.name(pvc));
+        continue;
+      }
+      // The scheduler places no second pod that names such a PVC.
+      topologies.add(
+          reader
+              .kube()
+              .findIfAllowed(Kind.PERSISTENT_VOLUME, Json.text(pvc, "spec", "volumeName"))
+              .map(VolumeReach::affinity)
+              .orElseThrow(() -> new BlockedException(SpreadReason.VOLUME_UNKNOWN.with(pod))));
+    }
+    return new VolumeReach(shared, topologies);
   }
 
   /**
@@ -68,7 +82,6 @@ record VolumeReach(List<String> pvcs, List<List<ObjectNode>> topologies) {
         throw new BlockedException(SpreadReason.VOLUME_UNKNOWN.with(pod));
       }
     }
-    topologies.removeIf(List::isEmpty);
     return new VolumeReach(List.of(), topologies);
   }
 
@@ -93,16 +106,17 @@ record VolumeReach(List<String> pvcs, List<List<ObjectNode>> topologies) {
             .filter(it -> Json.text(it, "spec", "storageClassName").equals(name))
             .filter(it -> Json.text(it, "status", "phase").equals("Available"))
             .filter(it -> size(it, "spec", "capacity", "storage").compareTo(size) >= 0)
-            .flatMap(
-                it ->
-                    Fields.objects(it, "spec", "nodeAffinity", "required", "nodeSelectorTerms")
-                        .stream())
+            .flatMap(it -> affinity(it).stream())
             .distinct()
             .toList();
     if (free.isEmpty()) {
       throw new BlockedException(SpreadReason.NO_FREE_VOLUME.with(name, size, pod));
     }
     return free;
+  }
+
+  private static List<ObjectNode> affinity(JsonNode volume) {
+    return Fields.objects(volume, "spec", "nodeAffinity", "required", "nodeSelectorTerms");
   }
 
   private static ObjectNode term(JsonNode topology) {

@@ -8,6 +8,7 @@ import io.setkeeper.core.plan.OperationMarks;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.spread.Move;
 import io.setkeeper.core.quorum.SinglePoint;
+import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.Operation;
 import io.setkeeper.engine.ProcedureFixture;
 import io.setkeeper.engine.StepResult;
@@ -18,10 +19,12 @@ import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.MaintenanceAnnotations;
 import io.setkeeper.operations.inventory.OperationInventory;
+import io.setkeeper.operations.storage.resize.PvcDeletion;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -213,11 +216,11 @@ class SpreadProcedureTest {
   }
 
   @Test
-  void afterAnAutomaticMoveThatDidNotHelpNoRunMovesAnotherMemberForAWeek() {
+  void afterAnAutomaticReplacementThatDidNotHelpNoRunMovesAnotherMember() {
     automate();
     set.successorsNode = "b";
     run();
-    set.now = set.now.plus(Duration.ofDays(6));
+    set.now = set.now.plus(Duration.ofDays(60));
 
     assertThat(run().getLast()).isInstanceOf(StepResult.Done.class).asString().contains("NO_MOVE");
     assertThat(deleted()).containsExactly("data-db-2", "db-2");
@@ -237,7 +240,53 @@ class SpreadProcedureTest {
     }
     assertThat(deleted()).isEmpty();
     assertThat(set.placeholders()).isEmpty();
-    assertThat(set.set.annotations()).isEmpty();
+    assertThat(set.set.annotations().propertyNames())
+        .containsExactly("status.maintain.setkeeper.io/moved-at-2");
+  }
+
+  @Test
+  void theCronJobLeavesThePlaceholdersOfAPersonAlone() {
+    interruptAfter(3);
+    automate();
+
+    try (Operation operation = operation()) {
+      var _ = operation.step();
+      assertThat(operation.step()).asString().contains("PERSON_SPREADS");
+      assertThat(operation.abort()).isTrue();
+    }
+    assertThat(set.placeholders()).hasSize(3);
+  }
+
+  @Test
+  void theMoveOfAMemberThatWasScaledDownIsStillFound() {
+    interruptOnceTheVoteIsHeld();
+    ObservedSet seen = set.read();
+    Json.with(seen.statefulSet(), "spec").put("replicas", 2);
+
+    assertThat(RecordedMove.of(seen).orElseThrow().ended(seen).values())
+        .containsEntry(RECORD, Optional.empty());
+  }
+
+  @Test
+  void aLaterDeletionOfThePvcRemovesTheTrialPodThatWouldKeepIt() {
+    fixture.api().with(CrowdedSet.VOLUME, "{\"spec\": {\"csi\": {}}}");
+    interruptAfter(3);
+
+    new PvcDeletion(fixture.kube(), "shop")
+        .delete(List.of(fixture.objects().read(CrowdedSet.PVC)), "db-2");
+
+    assertThat(set.placeholders()).map(Json::name).containsExactly("db-spread-2", "db-spread-3");
+  }
+
+  @Test
+  void aPvcForOnePodFollowsItWithoutBeingNamedByTheTrialPod() {
+    fixture.api().with(CrowdedSet.VOLUME, "{\"spec\": {\"csi\": {}}}");
+    Json.with(fixture.objects().get(CrowdedSet.PVC), "spec").putArray("accessModes").add("ReadWriteOncePod");
+    set.hasRoom = trial -> !Json.has(trial, "spec", "volumes");
+
+    assertThat(run()).endsWith(DONE);
+
+    assertThat(deleted()).containsExactly("db-2");
   }
 
   @Test
