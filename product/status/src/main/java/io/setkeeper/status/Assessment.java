@@ -222,6 +222,7 @@ public final class Assessment {
   private static long delay(Snapshot snapshot, Mongod.InSet seen, int id) {
     Member member = seen.config().member(id).orElseThrow();
     OpTime applied = applied(snapshot, member, seen.peer(id)).orElse(OpTime.NONE);
-    return IntendedLag.of(member, snapshot.pod(member.host()), applied, seen.term());
+    return IntendedLag.of(
+        member, snapshot.pod(member.host()), snapshot.pods(), applied, seen.term());
   }
 }

@@ -79,23 +79,20 @@ class SpreadIT {
 
       type("setkeeper modernize --in-place shop --auto-spread --maintenance-schedule '* * * * *'");
       type("kubectl apply -f shop");
-      String away = replaceWhileItsNodeIsAway("shop-2");
+      String cordoned = replaceWhileItsNodeIsCordoned("shop-2");
       String crowded = nodes.nodeOf(set.pod("shop-2"));
-      type("kubectl uncordon " + away);
+      type("kubectl uncordon " + cordoned);
       TestSet.patiently("the CronJob's move").until(() -> !shop.events("MemberMoved").isEmpty());
-      type(WAIT);
+      elect(crowded);
       NodeFailure.awaitQuickFailover(nodes, set);
       application.awaitWrites();
       print("two replacements, three moves", application.takeLongestStall());
 
-      boolean hadPrimary = nodes.nodeOf(set.pod(set.primary())).equals(crowded);
       nodes.switchOff(crowded);
       for (int i = 0; i < 10; i++) {
         application.awaitWrites();
       }
-      print(
-          "the node is off, " + (hadPrimary ? "with" : "without") + " the primary",
-          application.takeLongestStall());
+      print("the node is off, with the primary", application.takeLongestStall());
       nodes.switchOn(crowded);
       type(WAIT);
       application.stop();
@@ -106,7 +103,7 @@ class SpreadIT {
   }
 
   private void replaceAMemberAndSpreadByHand() {
-    String away = replaceWhileItsNodeIsAway("shop-2");
+    String cordoned = replaceWhileItsNodeIsCordoned("shop-2");
     String spread = Printed.command(type(WAIT), "setkeeper spread");
     assertThat(type("setkeeper maintain shop --dry-run -n shop --context prod")).contains(spread);
     List<String> pods = set.uids();
@@ -118,7 +115,7 @@ class SpreadIT {
     assertThat(set.uids()).isEqualTo(pods);
     assertThat(placeholders()).isEmpty();
 
-    type("kubectl uncordon " + away);
+    type("kubectl uncordon " + cordoned);
     assertThat(type(spread + " --dry-run")).contains("Delete the volume");
     terminal.command(spread).killAt("Deleting the pod");
     assertThat(type(spread)).contains("or of any node or zone").doesNotContain("pod/shop-spread");
@@ -184,13 +181,26 @@ class SpreadIT {
     }
   }
 
+  /** Makes the member on a node the primary, which is the worst case for that node's loss. */
+  private void elect(String node) {
+    String pod =
+        set.pods().stream()
+            .filter(it -> nodes.nodeOf(it).equals(node))
+            .map(it -> it.getMetadata().getName())
+            .findFirst()
+            .orElseThrow();
+    set.annotate(pod.replace("shop-", "setkeeper.io/member-"), "{\"priority\": 2}");
+    TestSet.patiently("the primary on " + node).until(() -> set.primary().equals(pod));
+    type(WAIT);
+  }
+
   /** Returns the node, which stays cordoned. */
-  private String replaceWhileItsNodeIsAway(String pod) {
-    String away = nodes.nodeOf(set.pod(pod));
-    type("kubectl cordon " + away);
+  private String replaceWhileItsNodeIsCordoned(String pod) {
+    String cordoned = nodes.nodeOf(set.pod(pod));
+    type("kubectl cordon " + cordoned);
     assertThat(type("setkeeper replace pod/%s -n shop --context prod".formatted(pod)))
         .contains(CROWDED);
-    return away;
+    return cordoned;
   }
 
   private void assertSpread(String... pods) {

@@ -181,12 +181,12 @@ public record Readiness(
       case Mongod.Removed removed -> Optional.of(NO_MEMBER);
       case Mongod.InSet in when Fencing.isReplaced(snapshot, in.config()) ->
           Optional.of("this member has a config that the set has replaced");
-      case Mongod.InSet in -> objection(in, snapshot.selfPod(), allowedLag);
+      case Mongod.InSet in -> objection(in, snapshot, allowedLag);
     };
   }
 
   private static Optional<String> objection(
-      Mongod.InSet own, Optional<Pod> pod, Duration allowedLag) {
+      Mongod.InSet own, Snapshot snapshot, Duration allowedLag) {
     if (own.state() == MemberState.PRIMARY) {
       return Optional.empty();
     }
@@ -212,7 +212,12 @@ public record Readiness(
     }
     long behind = own.secondsBehindPrimary().orElse(0);
     long delay =
-        own.self().map(it -> IntendedLag.of(it, pod, own.applied(), own.term())).orElse(0L);
+        own.self()
+            .map(
+                it ->
+                    IntendedLag.of(
+                        it, snapshot.selfPod(), snapshot.pods(), own.applied(), own.term()))
+            .orElse(0L);
     return !isArbiter && behind > allowedLag.toSeconds() + delay
         ? Optional.of("this member is %d s behind the primary".formatted(behind))
         : Optional.empty();

@@ -18,6 +18,8 @@ import java.util.List;
 record SpreadRule(ReplicaSet set) {
 
   /**
+   * The task that is due, or the report why it is not.
+   *
    * @param isSteady whether the deployment is steady, and no pod is about to be restarted
    */
   List<MaintenanceTask> decide(boolean isSteady) {

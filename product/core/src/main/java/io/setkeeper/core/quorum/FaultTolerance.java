@@ -19,6 +19,8 @@ public record FaultTolerance(
     int voters, int failures, List<SinglePoint> points, List<String> withoutZone) {
 
   /**
+   * The fault tolerance of a config.
+   *
    * @param snapshot has the pods, with their nodes and zones
    */
   public static FaultTolerance of(Snapshot snapshot, ReplicaSetConfig config) {

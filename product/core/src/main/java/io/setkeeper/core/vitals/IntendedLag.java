@@ -3,6 +3,7 @@ package io.setkeeper.core.vitals;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.Pod;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -10,7 +11,9 @@ import java.util.Optional;
  *
  * <p>After a stop of the whole set, or a restore, the oplog has no entry between the member's last
  * one and the next election. The member applies that election only after its delay, so until then
- * it is also behind by the time without entries. That time ended when its mongod started.
+ * it is also behind by the time without entries. That time ended when its mongod started. If
+ * another mongod has been running since before that entry, the set was not stopped, and the member
+ * is really behind.
  */
 public final class IntendedLag {
   private IntendedLag() {}
@@ -18,14 +21,24 @@ public final class IntendedLag {
   /**
    * The lag in seconds; zero for a member without a delay.
    *
+   * @param pod the member's
+   * @param pods all of the set
    * @param applied the member's last operation
    * @param term the set's election term
    */
-  public static long of(Member member, Optional<Pod> pod, OpTime applied, long term) {
+  public static long of(
+      Member member, Optional<Pod> pod, List<Pod> pods, OpTime applied, long term) {
     if (member.delaySecs() == 0 || applied.isNone() || applied.term() >= term) {
       return member.delaySecs();
     }
-    long started = pod.flatMap(Pod::mongod).map(it -> it.since().getEpochSecond()).orElse(0L);
-    return member.delaySecs() + Math.max(0, started - applied.seconds());
+    if (pods.stream().flatMap(it -> started(it).stream()).anyMatch(it -> it <= applied.seconds())) {
+      return member.delaySecs();
+    }
+    return member.delaySecs()
+        + Math.max(0, pod.flatMap(IntendedLag::started).orElse(0L) - applied.seconds());
+  }
+
+  private static Optional<Long> started(Pod pod) {
+    return pod.mongod().map(it -> it.since().getEpochSecond());
   }
 }

@@ -8,7 +8,9 @@ import io.setkeeper.core.state.MongodContainer;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.Pod;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -34,7 +36,24 @@ class IntendedLagTest {
       long delay, long term, long applied, long lag) {
     Member member = Member.newcomer(3, HOST).withDelaySecs(delay);
 
-    assertThat(IntendedLag.of(member, STARTED_AT_5000, new OpTime(term, applied, 1), 2))
+    assertThat(
+            IntendedLag.of(
+                member,
+                STARTED_AT_5000,
+                STARTED_AT_5000.stream().toList(),
+                new OpTime(term, applied, 1),
+                2))
         .isEqualTo(lag);
+  }
+
+  @Test
+  void aDelayedMemberThatAloneWasDownIsBehind() {
+    Member member = Member.newcomer(3, HOST).withDelaySecs(600);
+    Pod own = STARTED_AT_5000.orElseThrow();
+    Pod other = own.withMongod(Optional.of(new MongodContainer("mongo", Instant.EPOCH, false)));
+
+    assertThat(
+            IntendedLag.of(member, STARTED_AT_5000, List.of(other, own), new OpTime(1, 1000, 1), 2))
+        .isEqualTo(600);
   }
 }

@@ -66,7 +66,8 @@ public record PlaceholderPod(JsonNode statefulSet, String topologyKey, Duration 
     ObjectNode spec = Json.with(pod, "spec");
     for (Container it : PodTemplate.of(statefulSet).allContainers()) {
       ObjectNode copy = it.tree().deepCopy().asObject();
-      Json.list(spec, it.list()).add(sleeping(copy.retain("name", "resources", "ports", "restartPolicy")));
+      Json.list(spec, it.list())
+          .add(sleeping(copy.retain("name", "resources", "ports", "restartPolicy")));
     }
     for (String pvc : pvcs) {
       ObjectNode volume = PodEditor.named("volume-" + pvcs.indexOf(pvc));

@@ -255,9 +255,6 @@ public final class RepositoryProcedure implements SetProcedure {
         + Collections.frequency(templates(), change().whileCopying());
   }
 
-  /**
-   * A step begins only when all sets are healthy, and all their pods have the present templates.
-   */
   @Override
   public List<StepReason> sideEffects(ObservedSet focus) {
     BackupSecrets wanted = change().to();
@@ -265,6 +262,9 @@ public final class RepositoryProcedure implements SetProcedure {
         sets.stream().filter(it -> !BackupSecrets.of(it.statefulSet()).equals(wanted)).toList());
   }
 
+  /**
+   * A step begins only when all sets are healthy, and all their pods have the present templates.
+   */
   @Override
   public StepResult step(ObservedSet focus) {
     if (done.contains(Shared.RECORD)

@@ -27,10 +27,11 @@ import java.util.stream.Stream;
  * The search for the moves that help a set.
  *
  * <p>A move helps if it lowers the number of votes that must still leave the single points of
- * failure among the nodes or among the zones. No move raises it for the nodes, so a series of moves ends. A pod leaves a crowded node for any zone, because its own zone is such a point too.
- * No set survives the loss of each of two places, so a pod is moved only if there will be three. If
- * a moved member is at such a point again, the move has failed or something undoes it, and that
- * point is left to a person.
+ * failure among the nodes or among the zones. No move raises it for the nodes, so a series of moves
+ * ends. A pod leaves a crowded node for any zone, because its own zone is such a point too. No set
+ * survives the loss of each of two places, so a pod is moved only if there will be three. If a
+ * moved member is at such a point again, the move has failed or something undoes it, and that point
+ * is left to a person.
  *
  * @param snapshot as the primary's sidecar would take it, with the zones that are known
  * @param moved the pods that were moved recently

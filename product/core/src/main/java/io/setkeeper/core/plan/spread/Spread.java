@@ -163,9 +163,7 @@ public final class Spread {
     return Replace.next(set, Replace.left(replacement), replacement) instanceof Next.Do;
   }
 
-  /**
-   * The member's next pod needs the trial pods' room, and the blockers until it has it.
-   */
+  /** The member's next pod needs the trial pods' room, and the blockers until it has it. */
   private static Optional<Next<SpreadStep>> release(SpreadState state, Begun begun) {
     Move move = begun.move();
     if (!state.placeholders(Role.TRIAL).isEmpty()) {

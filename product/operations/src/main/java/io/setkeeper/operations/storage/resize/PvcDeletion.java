@@ -40,7 +40,9 @@ public record PvcDeletion(Kube kube, String namespace) {
     user.ifPresent(old -> unlessGone(() -> kube.delete(pod(pod), old)));
   }
 
-  /** A trial pod that an interrupted {@code spread} has left would keep a PVC, even if it has ended. */
+  /**
+   * A trial pod that an interrupted {@code spread} has left would keep a PVC, even if it has ended.
+   */
   private void releaseFromTrials(List<JsonNode> pvcs) {
     List<String> names = pvcs.stream().map(Json::name).toList();
     kube.list(Kind.POD, namespace, Labels.TRIAL_OF).stream()

@@ -60,7 +60,8 @@ record Placeholders(Kube kube, Ref statefulSet, boolean isAutomatic) {
     return pods().stream()
         .filter(it -> Meta.created(it).plus(Placeholder.LIFETIME).isAfter(now))
         .map(it -> Meta.annotation(it, Annotations.PLACEHOLDER_FOR))
-        .anyMatch(it -> RecordedMove.move(it).isPresent() && !Fields.flag(Json.parse(it), "automatic"));
+        .anyMatch(
+            it -> RecordedMove.move(it).isPresent() && !Fields.flag(Json.parse(it), "automatic"));
   }
 
   private State state(PodObject pod, Duration age) {
@@ -125,7 +126,9 @@ record Placeholders(Kube kube, Ref statefulSet, boolean isAutomatic) {
 
   private void create(ObjectNode pod, Move move) {
     Json.with(pod, "metadata", "annotations")
-        .put(Annotations.PLACEHOLDER_FOR, RecordedMove.json(move).put("automatic", isAutomatic).toString());
+        .put(
+            Annotations.PLACEHOLDER_FOR,
+            RecordedMove.json(move).put("automatic", isAutomatic).toString());
     try {
       kube.create(Ref.to(Kind.POD, statefulSet.namespace(), Json.name(pod)), pod);
     } catch (ApiException e) {

@@ -103,7 +103,9 @@ public record RecordedMove(Move move, Instant begunAt, boolean isAutomatic) {
         .filter(
             ordinal ->
                 set.annotation(MOVED_AT + ordinal)
-                    .flatMap(it -> it.equals(FAILED) ? Optional.of(now) : MaintenanceAnnotations.time(it))
+                    .flatMap(
+                        it ->
+                            it.equals(FAILED) ? Optional.of(now) : MaintenanceAnnotations.time(it))
                     .filter(now.minus(QUIET)::isBefore)
                     .isPresent())
         .mapToObj(set::podName)
@@ -131,8 +133,14 @@ public record RecordedMove(Move move, Instant begunAt, boolean isAutomatic) {
     }
     boolean wasInVain =
         move.way() == Move.Way.VOLUME
-            && set.withZones().pod(move.ordinal()).flatMap(move.kind()::of).filter(move.avoided()::containsKey).isPresent();
-    return wasInVain ? removed(set).and(AnnotationPatch.set(MOVED_AT + move.ordinal(), FAILED)) : removed(set);
+            && set.withZones()
+                .pod(move.ordinal())
+                .flatMap(move.kind()::of)
+                .filter(move.avoided()::containsKey)
+                .isPresent();
+    return wasInVain
+        ? removed(set).and(AnnotationPatch.set(MOVED_AT + move.ordinal(), FAILED))
+        : removed(set);
   }
 
   /** A move that has cost the set a vote for a while counts as made, so it is not repeated. */

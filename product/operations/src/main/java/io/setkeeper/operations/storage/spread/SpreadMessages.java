@@ -26,6 +26,8 @@ final class SpreadMessages {
   }
 
   /**
+   * A reason about a move.
+   *
    * @param code has the pod, the kind and the avoided places as its facts
    */
   static StepReason about(SpreadReason code, Move move) {

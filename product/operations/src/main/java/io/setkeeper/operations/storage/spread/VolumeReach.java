@@ -23,7 +23,8 @@ import tools.jackson.databind.node.ObjectNode;
  * read neither volumes nor StorageClasses, and relies on what the PVCs show.
  *
  * @param pvcs the PVCs that follow the pod
- * @param topologies for each other volume, the node selector terms of which one must match; none if it can be anywhere
+ * @param topologies for each other volume, the node selector terms of which one must match; none if
+ *     it can be anywhere
  */
 record VolumeReach(List<String> pvcs, List<List<ObjectNode>> topologies) {
 

@@ -246,7 +246,7 @@ class SpreadProcedureTest {
 
   @Test
   void theCronJobLeavesThePlaceholdersOfAPersonAlone() {
-    interruptAfter(3);
+    interruptAfter(4);
     automate();
 
     try (Operation operation = operation()) {
@@ -281,7 +281,9 @@ class SpreadProcedureTest {
   @Test
   void aPvcForOnePodFollowsItWithoutBeingNamedByTheTrialPod() {
     fixture.api().with(CrowdedSet.VOLUME, "{\"spec\": {\"csi\": {}}}");
-    Json.with(fixture.objects().get(CrowdedSet.PVC), "spec").putArray("accessModes").add("ReadWriteOncePod");
+    Json.with(fixture.objects().get(CrowdedSet.PVC), "spec")
+        .putArray("accessModes")
+        .add("ReadWriteOncePod");
     set.hasRoom = trial -> !Json.has(trial, "spec", "volumes");
 
     assertThat(run()).endsWith(DONE);
