@@ -40,7 +40,11 @@ class SpreadIT {
 
   private final Target target = Target.fromProperties();
   private Nodes nodes;
+
+  @SuppressWarnings("NullAway.Init")
   private TestSet set;
+
+  @SuppressWarnings("NullAway.Init")
   private Terminal terminal;
 
   @BeforeEach

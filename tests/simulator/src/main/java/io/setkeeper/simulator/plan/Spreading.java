@@ -209,9 +209,10 @@ public final class Spreading implements Task<SpreadStep> {
   private void replace(Move move) {
     MemberReplacement task = replacement.orElseThrow();
     SetState set = withPause(new SetReader(cluster).read());
-    if (!(task.next(mutation, set) instanceof Next.Do<ReplaceStep>(ReplaceStep step))) {
+    if (!(task.next(mutation, set) instanceof Next.Do<ReplaceStep> next)) {
       return;
     }
+    ReplaceStep step = next.step();
     cluster.traceOrder("step " + step);
     switch (step) {
       case TAKE_VOTE -> invariants.disrupts();
