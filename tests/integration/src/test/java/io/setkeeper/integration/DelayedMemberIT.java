@@ -79,7 +79,9 @@ class DelayedMemberIT {
 
     assertThat(set.cli().ok("resize", "--storage=500Gi", "--new-volumes"))
         .containsSubsequence("mongo-3 is delayed by", "resume token", "Replacing the volume");
-    set.deleteAndAwaitRecreation("mongo-3");
+    String uid = set.pod("mongo-3").getMetadata().getUid();
+    set.delete("mongo-3");
+    set.awaitSuccessor("mongo-3", uid);
     set.annotate(FOURTH, "{\"hidden\": true}");
     set.orders().add("last");
 
