@@ -168,20 +168,19 @@ public final class SpreadProcedure implements SetProcedure {
               List.of(room, SpreadReason.RESTART.with(move.pod())),
               List.of(SpreadReason.OR_REPLACE.with(move.pod())));
       case VOLUME -> {
-        Plan replacement = replacement(move).plan(set);
+        Plan replacement = replacementPlan(move, set);
         yield plan(
             set,
             replacement.after(List.of(room)).steps().stream().map(Plan.Step::what).toList(),
-            replacementNotes(move, set));
+            SpreadMessages.ofReplacement(replacement.notes()));
       }
     };
   }
 
-  /** The way of a move is known only when it begins, so its side effects are among these notes. */
-  private List<StepReason> replacementNotes(Move move, ObservedSet set) {
+  /** The way of a move is known only when it begins, so its side effects are among the notes. */
+  private Plan replacementPlan(Move move, ObservedSet set) {
     ReplaceProcedure replacement = replacement(move);
-    return SpreadMessages.ofReplacement(
-        replacement.plan(set).noting(replacement.sideEffects(set)).notes());
+    return replacement.plan(set).noting(replacement.sideEffects(set));
   }
 
   private static Plan plan(ObservedSet set, List<StepReason> steps, List<StepReason> notes) {
@@ -319,10 +318,10 @@ public final class SpreadProcedure implements SetProcedure {
       return new StepResult.Waiting(obstacle.get());
     }
     List<StepReason> notes =
-        move.way() == Move.Way.VOLUME ? replacementNotes(move, set) : List.of();
+        move.way() == Move.Way.VOLUME ? replacementPlan(move, set).notes() : List.of();
     patches.annotate(set, new RecordedMove(move, clock.instant(), isAutomatic).begun(set));
     begun.add(move);
-    return new StepResult.Applied(SpreadMessages.begun(move), notes);
+    return new StepResult.Applied(SpreadMessages.begun(move), SpreadMessages.ofReplacement(notes));
   }
 
   private StepResult replace(Move move, ObservedSet set) {
