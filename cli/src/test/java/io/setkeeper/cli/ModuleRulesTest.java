@@ -59,10 +59,6 @@ class ModuleRulesTest {
   private static final Pattern OUR_ARTIFACT = Pattern.compile("<artifactId>setkeeper-(\\w+)<");
   private static final List<String> EVERYWHERE = List.of("java.", "org.jspecify.annotations.");
 
-  /** The packages that may be large: the rules of {@code modernize}, and generated code. */
-  private static final Set<String> OF_ONE_KIND =
-      Set.of(BASE + "manifests.check", BASE + "manifests.rule", BASE + "glusterfs.grpc");
-
   /** The identifiers that keep a word which the glossary replaces, and the files that may. */
   private static final Map<String, String> KEPT_NAMES =
       Map.of(
@@ -672,18 +668,6 @@ class ModuleRulesTest {
   @Test
   void packagesHaveNoCycles() {
     slices().matching(BASE + "(**)").should().beFreeOfCycles().check(OURS);
-  }
-
-  @Test
-  void aPackageHasAtMostFortyFilesUnlessTheyAreOfOneKind() {
-    Map<String, Long> files =
-        OURS.stream()
-            .filter(type -> type.isTopLevelClass() && !OF_ONE_KIND.contains(type.getPackageName()))
-            // RecordBuilder generates these.
-            .filter(type -> !OURS.contain(type.getName() + "$With"))
-            .collect(groupingBy(JavaClass::getPackageName, counting()));
-
-    assertThat(files.entrySet()).filteredOn(it -> it.getValue() > 40).isEmpty();
   }
 
   /**

@@ -8,7 +8,7 @@ import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.ClientConnection;
 import io.setkeeper.mongodb.Mongods;
-import io.setkeeper.mongodb.survey.StoredData;
+import io.setkeeper.mongodb.StoredData;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.status.StatusReader;

@@ -30,8 +30,8 @@ import io.setkeeper.keeper.prestop.PodTermination;
 import io.setkeeper.keeper.prestop.PreStopHook;
 import io.setkeeper.keeper.settings.SidecarSettings;
 import io.setkeeper.keeper.stall.RestartRequests;
+import io.setkeeper.kubernetes.CheckpointStore;
 import io.setkeeper.kubernetes.Events;
-import io.setkeeper.kubernetes.Leases;
 import io.setkeeper.kubernetes.OwnPod;
 import io.setkeeper.kubernetes.OwnerResolver;
 import io.setkeeper.kubernetes.StatefulSetReader;
@@ -268,7 +268,7 @@ final class Sidecar {
     StatefulSetReader reader = new StatefulSetReader(client, set.scope());
     related.readWith(reader::readRelated);
     statefulSet.readWith(reader::read);
-    checkpoint.answerWith(it -> Leases.exchangeCheckpoint(client, set.scope(), it));
+    checkpoint.answerWith(new CheckpointStore(client, set.scope())::exchange);
     set.service().warning().ifPresent(log::warn);
     ControllerWiring wiring =
         new ControllerWiring(

@@ -1,13 +1,11 @@
 package io.setkeeper.kubernetes;
 
-import io.fabric8.kubernetes.client.KubernetesClient;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.loop.LeaseAge;
 import io.setkeeper.core.state.LeaseView;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
-import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -18,8 +16,8 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The set's Lease (coordination.k8s.io/v1), for its initiation and its backups' checkpoint. */
-public final class Leases {
+/** The Lease for the initiation of the set (coordination.k8s.io/v1). */
+final class Leases {
   /** The format of Kubernetes' MicroTime. */
   private static final DateTimeFormatter MICRO_TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSSSS'Z'").withZone(ZoneOffset.UTC);
@@ -68,35 +66,5 @@ public final class Leases {
         .put("acquireTime", MICRO_TIME.format(now))
         .put("renewTime", MICRO_TIME.format(now));
     return lease;
-  }
-
-  /**
-   * Stores the checkpoint of the backup process, which so outlasts all pods, unless the text is
-   * empty.
-   *
-   * @return the stored one; empty if the API server has failed
-   */
-  public static Optional<String> exchangeCheckpoint(
-      KubernetesClient client, SetScope scope, String text) {
-    NamespacedApi api = new NamespacedApi(client, scope.namespace());
-    try {
-      Optional<ObjectNode> found = api.get(Kind.LEASE, scope.recordName());
-      ObjectNode lease =
-          found.orElseGet(
-              () ->
-                  Meta.create(
-                      Kind.LEASE.apiVersion(),
-                      Kind.LEASE.kind(),
-                      api.namespace(),
-                      scope.recordName()));
-      if (!text.isEmpty()) {
-        Json.with(lease, "spec");
-        Json.with(lease, "metadata", "annotations").put(Annotations.BACKUP_CHECKPOINT, text);
-        var _ = found.isPresent() ? api.replace(Kind.LEASE, lease) : api.create(Kind.LEASE, lease);
-      }
-      return Optional.of(Meta.annotation(lease, Annotations.BACKUP_CHECKPOINT));
-    } catch (ApiException repeatedByTheCaller) {
-      return Optional.empty();
-    }
   }
 }

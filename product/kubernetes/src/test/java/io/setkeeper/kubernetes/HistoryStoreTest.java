@@ -61,12 +61,13 @@ class HistoryStoreTest {
 
   @Test
   void theCheckpointOfTheBackupsSharesTheLeaseWithTheHistoryAndAnInitiation() {
-    assertThat(Leases.exchangeCheckpoint(client, SCOPE, "")).contains("");
-    assertThat(Leases.exchangeCheckpoint(client, SCOPE, "saved")).contains("saved");
+    CheckpointStore store = new CheckpointStore(client, SCOPE);
+    assertThat(store.exchange("")).contains("");
+    assertThat(store.exchange("saved")).contains("saved");
 
     assertThat(write()).isEqualTo(new Outcome.Done());
 
-    assertThat(Leases.exchangeCheckpoint(client, SCOPE, "")).contains("saved");
+    assertThat(store.exchange("")).contains("saved");
     ObjectNode taken =
         Leases.taken(SCOPE, Optional.of(api.objects().get(LEASE)), "mongo-0", Instant.EPOCH);
     assertThat(Meta.annotation(taken, Annotations.BACKUP_CHECKPOINT)).isEqualTo("saved");

@@ -3,7 +3,6 @@ package io.setkeeper.mongodb;
 import com.mongodb.MongoException;
 import io.setkeeper.mongodb.connection.Commands;
 import io.setkeeper.mongodb.connection.Replies;
-import io.setkeeper.mongodb.survey.StoredData;
 import java.time.Duration;
 import java.util.Optional;
 import org.bson.BsonDocument;

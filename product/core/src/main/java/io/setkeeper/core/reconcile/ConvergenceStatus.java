@@ -4,7 +4,6 @@ import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.KubectlCommands;
 import io.setkeeper.core.decision.Reason;
 import io.setkeeper.core.keys.Annotations;
-import io.setkeeper.core.quorum.EmptyVolumeCheck;
 import io.setkeeper.core.quorum.MemberPods;
 import io.setkeeper.core.stall.MemberCondition;
 import io.setkeeper.core.state.AnnotationSpec;

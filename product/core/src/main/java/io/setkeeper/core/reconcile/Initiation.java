@@ -6,7 +6,6 @@ import io.setkeeper.core.decision.KubectlCommands;
 import io.setkeeper.core.decision.Policy;
 import io.setkeeper.core.decision.Reason;
 import io.setkeeper.core.keys.Annotations;
-import io.setkeeper.core.quorum.EmptyVolumeCheck;
 import io.setkeeper.core.quorum.MemberNames;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.LeaseView;

@@ -4,7 +4,6 @@ import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.Policy;
 import io.setkeeper.core.decision.Reason;
 import io.setkeeper.core.join.StandbyPromotion;
-import io.setkeeper.core.quorum.EmptyVolumeCheck;
 import io.setkeeper.core.state.AnnotatedSettings;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;

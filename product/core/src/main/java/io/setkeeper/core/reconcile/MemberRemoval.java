@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  *       that is absent, is being deleted or is scaled to 0 removes no member. A member that does
  *       not answer is unhealthy, not gone.
  *   <li>One member is removed at a time, the highest ordinal first, from a committed config. So old
- *       and new majorities share a member ({@link PrimaryReconciler.ConfigCommitment}).
+ *       and new majorities share a member ({@link ConfigCommitment}).
  *   <li>A member is removed only if the remaining healthy voters are a majority of the new config
  *       ({@link ReconfigPreconditions}). So a removal never costs the set its primary. If the
  *       highest ordinal has to wait for that, the next member that can be removed goes first. When

@@ -3,7 +3,6 @@ package io.setkeeper.manifests.check;
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.model.DeclaredSet;
-import io.setkeeper.manifests.pod.ExternalIssuer;
 import io.setkeeper.manifests.rule.SidecarCredentials;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.MongodSpec;
@@ -63,14 +62,5 @@ final class AccessCheck implements Check {
                   + " certificate authority"));
     }
     return findings;
-  }
-
-  /** The check that a set survives a new CA from its issuer. */
-  static final class OfCaChange implements Check {
-    @Override
-    public Stream<Diagnostic> findings(DeclaredSet set, Scope scope) {
-      return ExternalIssuer.ofUnprotected(set, scope.objects()).stream()
-          .map(it -> CheckCode.CA_CHANGE.warning(set.item(), it.risk(), it.remedy()));
-    }
   }
 }

@@ -11,7 +11,6 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.SpareMember;
-import io.setkeeper.manifests.template.BackupImageName;
 import io.setkeeper.manifests.template.BackupSupport;
 import io.setkeeper.manifests.template.Container;
 import java.util.List;
@@ -166,37 +165,5 @@ final class BackupCheck implements Check {
                     set.item(),
                     "container %s can't make backups: %s".formatted(container.name(), why),
                     "Remove the container, or correct that before the members have data"));
-  }
-
-  /**
-   * The check that a set with a sidecar from the user's registry takes its backup program there.
-   */
-  static final class OfImage implements Check {
-    @Override
-    public Stream<Diagnostic> findings(DeclaredSet set, Scope scope) {
-      Optional<String> pushed =
-          set.keeper()
-              .filter(Container::isSetkeeper)
-              .map(Container::image)
-              .filter(
-                  image ->
-                      BackupImageName.beside(image).filter(BackupImageName::isLocal).isEmpty());
-      return pushed.stream()
-          .flatMap(
-              sidecar ->
-                  set.template().initContainers().stream()
-                      .filter(it -> it.installsBackup() && BackupImageName.isLocal(it.image()))
-                      .map(program -> finding(set, program, sidecar)));
-    }
-
-    private static Diagnostic finding(DeclaredSet set, Container program, String sidecar) {
-      return CheckCode.BACKUP_IMAGE.warning(
-          set.item(),
-          ("container %s has the image %s, and the sidecar has %s: a node that lacks the backup"
-                  + " image pulls it from Docker Hub, where Setkeeper publishes nothing")
-              .formatted(program.name(), program.image(), sidecar),
-          "Specify the image in your registry: with modernize --backup-image, or the chart's"
-              + " backup.image (docs/deploy/images.md#push-the-images)");
-    }
   }
 }

@@ -2,7 +2,7 @@ package io.setkeeper.operations.storage.replace;
 
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.SetClient;
-import io.setkeeper.mongodb.survey.StoredData;
+import io.setkeeper.mongodb.StoredData;
 import java.util.Optional;
 
 /** What a replacement asks the members. */

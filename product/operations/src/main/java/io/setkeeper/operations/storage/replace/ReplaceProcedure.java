@@ -22,7 +22,7 @@ import io.setkeeper.engine.StepResult;
 import io.setkeeper.engine.ToleranceNotes;
 import io.setkeeper.engine.standby.SiteProgress;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.mongodb.survey.StoredData;
+import io.setkeeper.mongodb.StoredData;
 import io.setkeeper.operations.storage.resize.InitialSync;
 import io.setkeeper.operations.storage.resize.PvcDeletion;
 import io.setkeeper.operations.storage.resize.SeedForecast;

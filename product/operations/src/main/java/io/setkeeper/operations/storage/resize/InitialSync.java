@@ -7,7 +7,7 @@ import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.json.Quantity;
-import io.setkeeper.mongodb.survey.StoredData;
+import io.setkeeper.mongodb.StoredData;
 import io.setkeeper.status.MemberSync;
 import java.time.Duration;
 import java.time.Instant;

@@ -23,7 +23,7 @@ import io.setkeeper.engine.ToleranceNotes;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.Kind;
-import io.setkeeper.mongodb.survey.StoredData;
+import io.setkeeper.mongodb.StoredData;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.status.problem.ProblemReader;

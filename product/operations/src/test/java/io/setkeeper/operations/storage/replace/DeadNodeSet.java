@@ -16,7 +16,7 @@ import io.setkeeper.engine.FakeSet;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.ProcedureFixture;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.mongodb.survey.StoredData;
+import io.setkeeper.mongodb.StoredData;
 import io.setkeeper.status.MemberSync;
 import io.setkeeper.testkit.FakeApi;
 import io.setkeeper.testkit.kubernetes.FakeObjects;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.json.Quantity;
-import io.setkeeper.mongodb.survey.StoredData;
+import io.setkeeper.mongodb.StoredData;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

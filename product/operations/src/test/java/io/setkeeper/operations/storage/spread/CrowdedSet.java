@@ -15,7 +15,7 @@ import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.ProcedureFixture;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
-import io.setkeeper.mongodb.survey.StoredData;
+import io.setkeeper.mongodb.StoredData;
 import io.setkeeper.operations.storage.replace.ReplaceClient;
 import io.setkeeper.testkit.kubernetes.FakeObjects;
 import java.time.Duration;

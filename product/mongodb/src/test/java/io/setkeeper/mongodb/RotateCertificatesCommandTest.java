@@ -1,9 +1,8 @@
-package io.setkeeper.mongodb.connection;
+package io.setkeeper.mongodb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.decision.Outcome;
-import io.setkeeper.mongodb.Script;
 import org.junit.jupiter.api.Test;
 
 /** Tests of rotateCertificates, with the answers of MongoDB 4.4 and 5.0. */

@@ -1,12 +1,7 @@
-package io.setkeeper.core.vitals;
+package io.setkeeper.core.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.core.state.HostPort;
-import io.setkeeper.core.state.Member;
-import io.setkeeper.core.state.MongodContainer;
-import io.setkeeper.core.state.OpTime;
-import io.setkeeper.core.state.Pod;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,7 @@
-package io.setkeeper.mongodb.connection;
+package io.setkeeper.mongodb;
 
+import io.setkeeper.mongodb.connection.MongodAddress;
+import io.setkeeper.mongodb.connection.Timeouts;
 import io.setkeeper.mongodb.tls.CertificateReader;
 import io.setkeeper.mongodb.tls.CertificateText;
 import io.setkeeper.mongodb.tls.CertificateView;
@@ -20,11 +22,11 @@ import javax.net.ssl.SSLSocket;
  * connection without a command. Open connections don't show it: mongod may have another certificate
  * since (manual: rotateCertificates).
  */
-public final class CertificateProbe {
+final class CertificateProbe {
   private CertificateProbe() {}
 
   /** Returns the certificate; empty if the mongod does not show one in time. */
-  public static Optional<CertificateView> read(
+  static Optional<CertificateView> read(
       MongodAddress target, TlsSettings settings, Timeouts timeouts) {
     try {
       Optional<CertificateText> chain = chain(target, settings, timeouts);
@@ -38,7 +40,7 @@ public final class CertificateProbe {
   }
 
   /** Returns the certificate with those of its intermediate CAs, whether it is trusted or not. */
-  public static Optional<CertificateText> chain(
+  static Optional<CertificateText> chain(
       MongodAddress target, TlsSettings settings, Timeouts timeouts) {
     try (Socket plain = new Socket()) {
       plain.connect(

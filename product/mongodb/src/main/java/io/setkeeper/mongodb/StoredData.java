@@ -1,4 +1,4 @@
-package io.setkeeper.mongodb.survey;
+package io.setkeeper.mongodb;
 
 import java.time.Duration;
 

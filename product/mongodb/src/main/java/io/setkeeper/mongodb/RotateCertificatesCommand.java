@@ -1,6 +1,9 @@
-package io.setkeeper.mongodb.connection;
+package io.setkeeper.mongodb;
 
 import io.setkeeper.core.decision.Outcome;
+import io.setkeeper.mongodb.connection.Commands;
+import io.setkeeper.mongodb.connection.ErrorCodes;
+import io.setkeeper.mongodb.connection.Failures;
 import org.bson.BsonDocument;
 import org.bson.BsonInt32;
 
@@ -12,10 +15,10 @@ import org.bson.BsonInt32;
  * old one. It accepts one that no other member trusts (tried with 5.0.7). So the caller checks
  * that.
  */
-public final class RotateCertificatesCommand {
+final class RotateCertificatesCommand {
   private RotateCertificatesCommand() {}
 
-  public static Outcome rotate(Commands mongod) {
+  static Outcome rotate(Commands mongod) {
     return mongod.attempt(
         new BsonDocument("rotateCertificates", new BsonInt32(1)),
         e ->

@@ -1,4 +1,4 @@
-package io.setkeeper.core.quorum;
+package io.setkeeper.core.reconcile;
 
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
@@ -28,15 +28,15 @@ import java.util.Optional;
  *       pod. Only authentication with the set's key file works before there is a user.
  * </ul>
  */
-public final class EmptyVolumeCheck {
+final class EmptyVolumeCheck {
   /** The reason why the content is not known, and the remedy. */
-  public static final String UNSEEN_REMEDY =
+  static final String UNSEEN_REMEDY =
       "it has no user yet, so the sidecars can't check its volume; give every sidecar the mongods' key file (SETKEEPER_KEY_FILE)";
 
   private EmptyVolumeCheck() {}
 
   /** The first volume that may hold a config, as the reason to wait; empty if there is none. */
-  public static Optional<String> mayHoldAConfig(Snapshot snapshot) {
+  static Optional<String> mayHoldAConfig(Snapshot snapshot) {
     return unlistedPvcs(snapshot)
         .or(() -> unseenPvc(snapshot))
         .or(
@@ -47,7 +47,7 @@ public final class EmptyVolumeCheck {
   }
 
   /** The first PVC whose volume can't be checked, because its pod does not exist. */
-  public static Optional<String> unseenPvc(Snapshot snapshot) {
+  static Optional<String> unseenPvc(Snapshot snapshot) {
     return snapshot.pvcs().stream()
         .filter(pvc -> snapshot.pod(pvc.ordinal()).isEmpty())
         .findFirst()
@@ -60,7 +60,7 @@ public final class EmptyVolumeCheck {
   }
 
   /** Why the PVCs are not known; empty if they are. */
-  public static Optional<String> unlistedPvcs(Snapshot snapshot) {
+  static Optional<String> unlistedPvcs(Snapshot snapshot) {
     return snapshot.pvcs().stream()
         .filter(pvc -> !pvc.listed())
         .map(

@@ -1,8 +1,5 @@
-package io.setkeeper.core.vitals;
+package io.setkeeper.core.state;
 
-import io.setkeeper.core.state.Member;
-import io.setkeeper.core.state.OpTime;
-import io.setkeeper.core.state.Pod;
 import java.util.List;
 import java.util.Optional;
 

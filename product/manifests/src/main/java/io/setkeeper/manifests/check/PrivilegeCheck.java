@@ -1,4 +1,4 @@
-package io.setkeeper.manifests.check.rbac;
+package io.setkeeper.manifests.check;
 
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.manifests.CheckCode;
