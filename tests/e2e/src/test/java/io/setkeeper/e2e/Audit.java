@@ -21,7 +21,8 @@ import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
 /**
- * The requests of a namespace's sidecars to the API server, from its audit log, as "verb resource".
+ * The requests of a namespace's sidecars or of a user to the API server, from its audit log, as
+ * "verb resource".
  *
  * @param from the position in the log at which to begin, in bytes: the log of a cluster that stays
  *     up also has older lines
@@ -53,23 +54,37 @@ record Audit(Path log, long from, String namespace) {
 
   /** Returns the requests of the namespace's service accounts that were allowed. */
   Set<String> asked() throws IOException {
-    return requests(code -> code < 400 || code == 404);
+    return requests(sidecars(), code -> code < 400 || code == 404);
   }
 
   /** Returns the requests that RBAC refused. */
   Set<String> refused() throws IOException {
-    return requests(code -> code == FORBIDDEN);
+    return requests(sidecars(), code -> code == FORBIDDEN);
   }
 
-  private Set<String> requests(IntPredicate code) throws IOException {
-    String account = "\"username\":\"system:serviceaccount:" + namespace + ":";
+  /** Returns the requests of an impersonated user that have changed an object. */
+  Set<String> changesOf(String user) throws IOException {
+    Set<String> all = requests(user + "\"", code -> code >= 200 && code < 300);
+    all.removeIf(it -> it.matches("(get|list|watch) .*|create selfsubject.*"));
+    return all;
+  }
+
+  private String sidecars() {
+    return "system:serviceaccount:" + namespace + ":";
+  }
+
+  private Set<String> requests(String user, IntPredicate code) throws IOException {
+    String account = "\"username\":\"" + user;
     Set<String> found = new TreeSet<>();
     try (InputStream in = Files.newInputStream(log);
         BufferedReader lines = new BufferedReader(new InputStreamReader(in, UTF_8))) {
       in.skipNBytes(from);
       // The API server is still writing: the last line may be incomplete.
       for (String line :
-          lines.lines().filter(l -> l.contains(account) && l.endsWith("}")).toList()) {
+          lines
+              .lines()
+              .filter(l -> l.contains(account) && l.endsWith("}") && !l.contains("dryRun=All"))
+              .toList()) {
         Map<?, ?> event = Serialization.unmarshal(line, Map.class);
         if (event.get("objectRef") instanceof Map<?, ?> object
             && event.get("responseStatus") instanceof Map<?, ?> status

@@ -83,6 +83,11 @@ final class Bucket implements AutoCloseable {
     return variables;
   }
 
+  /** Begins or ends an outage, in which each request gets the status 503. */
+  void setAvailable(boolean now) {
+    server.setAvailable(now);
+  }
+
   @Override
   public void close() {
     if (isClosed) {

@@ -17,24 +17,23 @@ import java.util.stream.Stream;
 
 /** The process of a container, as the machine of {@code e2e/cluster} sees it. */
 record ContainerProcess(long pid) {
+  /** The main process of a container that must run. */
+  static ContainerProcess of(Pod pod, String name) {
+    return find(pod, name)
+        .orElseThrow(() -> new AssertionError("The container %s has no process".formatted(name)));
+  }
+
   /**
    * Finds the main process by its cgroup, whose name is the ID of the container. A probe that runs
    * there has another ID than 1 in the container.
    */
-  static ContainerProcess of(Pod pod, String name) {
-    String container =
-        Containers.statuses(pod)
-            .filter(status -> status.getName().equals(name))
-            .map(status -> status.getContainerID().replaceFirst("^containerd://", ""))
-            .findFirst()
-            .orElseThrow();
-    List<ContainerProcess> found =
-        all()
-            .filter(process -> process.read("cgroup").contains(container))
-            .filter(ContainerProcess::isMain)
-            .toList();
-    assertThat(found).as("the main processes of the container %s", container).hasSize(1);
-    return found.getFirst();
+  static Optional<ContainerProcess> find(Pod pod, String name) {
+    return Containers.statuses(pod)
+        .filter(status -> status.getName().equals(name) && status.getContainerID() != null)
+        .map(status -> status.getContainerID().replaceFirst("^containerd://", ""))
+        .flatMap(id -> all().filter(process -> process.read("cgroup").contains(id)))
+        .filter(ContainerProcess::isMain)
+        .findFirst();
   }
 
   /** All processes of a pod. */

@@ -1,97 +1,124 @@
 package io.setkeeper.e2e;
 
 import io.fabric8.kubernetes.api.model.Pod;
-import io.setkeeper.e2e.history.Schedule.Outage;
-import io.setkeeper.e2e.history.Schedule.Round;
+import io.setkeeper.e2e.history.FaultKind;
+import io.setkeeper.e2e.history.Schedule.Incident;
+import io.setkeeper.fixture.Node;
+import io.setkeeper.fixture.Signals;
 import io.setkeeper.fixture.TestSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
-/** The faults of a schedule, done to a set of three on the {@link Nodes}. */
-final class Faults {
-  private final Nodes nodes;
-  private final TestSet set;
-  private final Recording recording;
-  private int replicas = 3;
-
-  Faults(Nodes nodes, TestSet set, Recording recording) {
-    this.nodes = nodes;
-    this.set = set;
-    this.recording = recording;
-  }
+/**
+ * The faults of a schedule, done to the reference set on the {@link Nodes}. They need no
+ * port-forward, which would hang if its node is cut off.
+ */
+record Faults(Nodes nodes, TestSet set, Bucket bucket, Recording recording) {
+  private static final String API_SERVER = "kube-apiserver";
 
   /**
-   * Plays a round, and waits until the set is whole and takes writes. The victims are chosen first,
-   * because a port-forward to a node that is cut off hangs.
+   * Plays a fault from its start to its repair.
+   *
+   * @return the members that it has taken down
    */
-  void run(Round round) throws InterruptedException {
-    String primary = set.primary();
-    String primarysNode = nodes.nodeOf(set.pod(primary));
-    String node = round.hitsPrimary() ? primarysNode : other(nodes.names(), primarysNode, round);
-    List<String> pods = set.pods().stream().map(pod -> pod.getMetadata().getName()).toList();
-
-    begin(round.outage(), node, primary);
-    Thread.sleep(round.before());
-    switch (round.change()) {
-      case DELETE_PRIMARY -> delete(primary);
-      case DELETE_SECONDARY -> delete(other(pods, primary, round));
-      case SCALE -> scale(replicas == 3 ? 5 : 3);
+  Set<String> play(Incident incident) throws InterruptedException {
+    Thread.sleep(incident.start());
+    // Another fault or an operation may have stopped the API server, or all pods.
+    List<Pod> running =
+        TestSet.patiently("a running pod").until(this::running, it -> !it.isEmpty());
+    Pod victim = victim(incident, running);
+    String what = incident.kind() + target(incident.kind(), victim);
+    Optional<Runnable> repair = begin(incident.kind(), victim);
+    if (repair.isEmpty()) {
+      return Set.of();
     }
-    Thread.sleep(round.after());
-    end(round.outage(), node);
-
-    TestSet.patiently(replicas + " pods that stay").until(set::pods, this::areSettled);
-    set.awaitWhole(replicas, replicas);
-    set.awaitReady(replicas);
-    recording.awaitWrites();
+    try {
+      var _ = recording.fault("%s; the primary was %s".formatted(what, recording.primary()));
+      Thread.sleep(incident.length());
+    } finally {
+      repair.get().run();
+    }
+    recording.repair(what);
+    return switch (incident.kind().reach()) {
+      case NO_MEMBER -> Set.of();
+      case MEMBER -> Set.of(name(victim));
+      case NODE ->
+          running.stream()
+              .filter(it -> nodes.nodeOf(it).equals(nodes.nodeOf(victim)))
+              .map(Faults::name)
+              .collect(Collectors.toSet());
+    };
   }
 
-  private static String other(List<String> names, String unwanted, Round round) {
-    List<String> others = names.stream().filter(name -> !name.equals(unwanted)).toList();
-    return others.get(round.pick() % others.size());
+  private List<Pod> running() {
+    return set.pods().stream()
+        .filter(it -> it.getStatus().getPhase().equals("Running") && !it.isMarkedForDeletion())
+        .toList();
   }
 
-  private void begin(Outage outage, String node, String primary) {
-    List<String> victims =
-        set.pods().stream()
-            .filter(pod -> node.equals(pod.getSpec().getNodeName()))
-            .map(pod -> pod.getMetadata().getName())
-            .toList();
-    switch (outage) {
-      case SWITCHED_OFF -> nodes.switchOff(node);
-      case CUT_FROM_ALL -> nodes.cut(node, Nodes.Cut.ALL);
-      case CUT_FROM_NODES -> nodes.cut(node, Nodes.Cut.NODES);
-      case CUT_FROM_API_SERVER -> nodes.cut(node, Nodes.Cut.API_SERVER);
-      case CUT_OUTGOING -> nodes.cut(node, Nodes.Cut.OUTGOING);
-      case CUT_INCOMING -> nodes.cut(node, Nodes.Cut.INCOMING);
-      case NONE -> {
-        return;
+  private Pod victim(Incident incident, List<Pod> running) {
+    String primary = recording.primary();
+    List<Pod> fitting =
+        running.stream().filter(it -> name(it).equals(primary) == incident.hitsPrimary()).toList();
+    List<Pod> candidates = fitting.isEmpty() ? running : fitting;
+    return candidates.get(incident.pick() % candidates.size());
+  }
+
+  private String target(FaultKind kind, Pod victim) {
+    return kind == FaultKind.API_SERVER_DOWN || kind == FaultKind.BUCKET_DOWN
+        ? ""
+        : " at %s on %s".formatted(name(victim), nodes.nodeOf(victim));
+  }
+
+  /** Returns the repair, or empty if the fault's process does not run. */
+  private Optional<Runnable> begin(FaultKind kind, Pod victim) {
+    return switch (kind) {
+      case KILLED_MONGOD -> signal(victim, "mongo", "KILL");
+      case FROZEN_MONGOD -> signal(victim, "mongo", "STOP");
+      case KILLED_SIDECAR -> signal(victim, "setkeeper", "KILL");
+      case KILLED_BACKUP_PROCESS -> signal(victim, "backup", "KILL");
+      case DELETED_POD -> {
+        TestSet.patiently("the deletion").untilAsserted(() -> set.delete(name(victim)));
+        yield Optional.of(() -> {});
       }
-    }
-    recording.fault("%s: %s with %s; the primary was %s".formatted(outage, node, victims, primary));
+      case STALLED_DISK -> Optional.of(DiskFault.stall(set, List.of(name(victim)))::close);
+      case SLOW_DISK -> Optional.of(DiskFault.slow(set, List.of(name(victim)))::close);
+      case NODE_OFF -> {
+        nodes.switchOff(nodes.nodeOf(victim));
+        yield Optional.of(() -> nodes.switchOn(nodes.nodeOf(victim)));
+      }
+      case NODE_CUT_FROM_ALL -> cut(victim, Nodes.Cut.ALL);
+      case NODE_CUT_FROM_NODES -> cut(victim, Nodes.Cut.NODES);
+      case NODE_CUT_OUTGOING -> cut(victim, Nodes.Cut.OUTGOING);
+      case NODE_CUT_INCOMING -> cut(victim, Nodes.Cut.INCOMING);
+      case NODE_CUT_FROM_API_SERVER -> cut(victim, Nodes.Cut.API_SERVER);
+      case API_SERVER_DOWN -> {
+        Node node = set.target().node().orElseThrow();
+        node.stop(API_SERVER);
+        yield Optional.of(() -> node.start(API_SERVER));
+      }
+      case BUCKET_DOWN -> {
+        bucket.setAvailable(false);
+        yield Optional.of(() -> bucket.setAvailable(true));
+      }
+    };
   }
 
-  private void end(Outage outage, String node) {
-    if (outage == Outage.SWITCHED_OFF) {
-      nodes.switchOn(node);
-      recording.repair(node + " is on");
-    } else if (outage != Outage.NONE) {
-      nodes.heal(node);
-      recording.repair(node + " is connected");
-    }
+  /** A process that was killed meanwhile ignores the repair. */
+  private static Optional<Runnable> signal(Pod pod, String container, String signal) {
+    return ContainerProcess.find(pod, container)
+        .filter(it -> Signals.sendIfAlive(signal, it.pid()).exitCode() == 0)
+        .map(it -> () -> Signals.sendIfAlive("CONT", it.pid()));
   }
 
-  private void delete(String pod) {
-    set.delete(pod);
-    recording.fault(pod + " is deleted");
+  private Optional<Runnable> cut(Pod pod, Nodes.Cut cut) {
+    nodes.cut(nodes.nodeOf(pod), cut);
+    return Optional.of(() -> nodes.heal(nodes.nodeOf(pod)));
   }
 
-  private void scale(int wanted) {
-    replicas = wanted;
-    set.scale(wanted);
-    recording.fault("the set is scaled to " + wanted);
-  }
-
-  private boolean areSettled(List<Pod> pods) {
-    return pods.size() == replicas && pods.stream().noneMatch(Pod::isMarkedForDeletion);
+  private static String name(Pod pod) {
+    return pod.getMetadata().getName();
   }
 }

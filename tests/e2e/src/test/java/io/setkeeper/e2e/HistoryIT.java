@@ -5,77 +5,120 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.setkeeper.e2e.history.Anomaly;
 import io.setkeeper.e2e.history.Checker;
 import io.setkeeper.e2e.history.Event.Write;
-import io.setkeeper.e2e.history.History;
+import io.setkeeper.e2e.history.Login;
 import io.setkeeper.e2e.history.Schedule;
+import io.setkeeper.e2e.history.Shape;
+import io.setkeeper.fixture.Backups;
+import io.setkeeper.fixture.Node;
+import io.setkeeper.fixture.Route;
+import io.setkeeper.fixture.Target;
 import io.setkeeper.fixture.TestSet;
-import io.setkeeper.testkit.Checkout;
+import io.setkeeper.testkit.Need;
+import io.setkeeper.testkit.Needs;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
-/** The tests of what clients see while nodes die, links break, pods go and the set scales. */
+/** The tests of what clients and the owner of a set see during random operations and faults. */
 @Tag("long")
 @Tag("cluster")
-@ResourceLock(Nodes.LOCK)
+@Isolated("it stops the API server")
 @ClusterNeeds({ClusterNeeds.Thing.WORKERS, ClusterNeeds.Thing.MONGOD})
 class HistoryIT {
-  private static final long SEED = Long.parseLong(System.getProperty("e2e.historySeed", "1"));
-  private static final Duration LENGTH =
-      Duration.ofMinutes(Long.parseLong(System.getProperty("e2e.historyMinutes", "3")));
   private static final int MOST_CUTS = 5;
 
-  /** What happens to a set, and what must be true of the history. */
-  @FunctionalInterface
-  private interface Trial {
-    void run(Nodes nodes, TestSet set, Recording recording) throws InterruptedException;
+  private final long seed =
+      Long.getLong("e2e.historySeed", ThreadLocalRandom.current().nextLong(1_000_000_000));
+  private final Target target = Target.fromProperties();
+  private final Node node = target.node().orElseThrow();
+
+  @Test
+  @Tag("random")
+  @Needs({Need.RESTIC, Need.S3})
+  @ClusterNeeds({ClusterNeeds.Thing.BACKUPS, ClusterNeeds.Thing.RELEASES})
+  void theReferenceSetKeepsItsPromisesDuringRandomOperationsAndFaults(@TempDir Path directory)
+      throws IOException {
+    Schedule schedule = new Schedule(seed);
+    Duration length = Duration.ofMinutes(Long.getLong("e2e.historyMinutes", 10));
+    try (Nodes nodes = Nodes.up();
+        Bucket bucket = new Bucket(node, directory);
+        TestSet members = TestSet.in(target, "random", "shop");
+        Evidence evidence = new Evidence(members, "seed-" + seed)) {
+      evidence.journal().note("Seed %d: %s".formatted(seed, schedule.shape()));
+      for (int i = 1; i < Integer.getInteger("e2e.historyFirstRound", 1); i++) {
+        var _ = schedule.next();
+      }
+      ReferenceSet shop = ReferenceSet.of(members);
+      Terminal terminal = Terminal.open(members, directory);
+      evidence.collectFor(
+          "with -De2e.historySeed=" + seed,
+          () -> {
+            install(schedule.shape(), terminal, bucket);
+            try (Recording recording =
+                new Recording(node, shop.login(), "majority", seed, evidence.journal())) {
+              Faults faults = new Faults(nodes, members, bucket, recording);
+              assertThat(new RandomRun(shop, terminal, faults, evidence).play(schedule, length))
+                  .as("the broken promises")
+                  .isEmpty();
+            }
+          });
+    }
+  }
+
+  /** The set begins with the previous version of MongoDB, so that it can be upgraded. */
+  private void install(Shape shape, Terminal terminal, Bucket bucket) throws IOException {
+    String options =
+        "--replicas %d --storage-class %s %s"
+            .formatted(
+                shape.replicas(), DiskFault.STORAGE_CLASS, String.join(" ", shape.createOptions()));
+    String annotations =
+        shape.members().entrySet().stream()
+            .map(it -> "    setkeeper.io/member-%d: '%s'\n".formatted(it.getKey(), it.getValue()))
+            .collect(Collectors.joining());
+    new Installation.Created(terminal, bucket, options, shape.mongodOptions())
+        .install(
+            target.withMongod(target.releaseImages().reversed().get(1)),
+            manifest ->
+                (shape.seedsAtAnySize() ? Backups.seedingAtAnySize(manifest) : manifest)
+                    .replaceFirst("(?m)^    setkeeper.io/users: .*\n", "$0" + annotations));
+    terminal.type("setkeeper status -n shop --wait --timeout 10m");
   }
 
   @Test
-  void withMajorityConcernsNoWriteIsLostOrAppliedTwiceAndNoReadIsTakenBack() {
-    withClients(
-        "majority",
-        (nodes, set, recording) -> {
-          Schedule schedule = new Schedule(SEED);
-          Faults faults = new Faults(nodes, set, recording);
-          Instant start = Instant.now();
-          Duration played;
-          do {
-            faults.run(schedule.next());
-            played = Duration.between(start, Instant.now());
-            System.out.printf(
-                "History: %d of %d s: %s%n",
-                played.toSeconds(), LENGTH.toSeconds(), recording.history().summary());
-          } while (played.compareTo(LENGTH) < 0);
-
-          History history = recording.finish();
-          List<Anomaly> anomalies = judge("w: majority", history);
-          assertThat(anomalies.stream().limit(20)).as("%d anomalies", anomalies.size()).isEmpty();
-          assertThat(history.gaps()).as("what the run lacks").isEmpty();
-        });
+  void withW1TheCheckerFindsEveryWriteThatAPrimaryAcknowledgedWhileItWasCutOff() throws Exception {
+    try (Nodes nodes = Nodes.up();
+        TestSet set = TestSet.inNamespace("history").changing(Nodes::place).start();
+        Evidence evidence = new Evidence(set, "w-1")) {
+      set.awaitConverged();
+      assertThat(set.pods().stream().map(nodes::nodeOf)).doesNotHaveDuplicates();
+      Login login = new Login(Route.inside(set).uri(), "");
+      try (Recording recording = new Recording(node, login, "1", seed, evidence.journal())) {
+        evidence.collectFor("with w: 1", () -> loseWrites(nodes, set, recording));
+      }
+    }
   }
 
-  @Test
-  void withW1TheCheckerFindsEveryWriteThatAPrimaryAcknowledgedWhileItWasCutOff() {
-    withClients(
-        "1",
-        (nodes, set, recording) -> {
-          assertThat(set.pods().stream().map(nodes::nodeOf)).doesNotHaveDuplicates();
-          List<Long> doomed = List.of();
-          // On a busy machine, the primary may step down before a client has written again.
-          for (int cuts = 0; doomed.isEmpty() && cuts < MOST_CUTS; cuts++) {
-            doomed = cutOffThePrimary(nodes, set, recording);
-          }
-          assertThat(doomed).as("the writes to a primary that was cut off").isNotEmpty();
+  private static void loseWrites(Nodes nodes, TestSet set, Recording recording)
+      throws InterruptedException {
+    recording.awaitWrites();
+    List<Long> doomed = List.of();
+    // On a busy machine, the primary may step down before a client has written again.
+    for (int cuts = 0; doomed.isEmpty() && cuts < MOST_CUTS; cuts++) {
+      doomed = cutOffThePrimary(nodes, set, recording);
+    }
+    assertThat(doomed).as("the writes to a primary that was cut off").isNotEmpty();
 
-          assertThat(judge("w: 1", recording.finish()))
-              .filteredOn(anomaly -> anomaly.kind() == Anomaly.Kind.LOST)
-              .extracting(Anomaly::number)
-              .containsAll(doomed);
-        });
+    assertThat(Checker.check(recording.finish()))
+        .filteredOn(anomaly -> anomaly.kind() == Anomaly.Kind.LOST)
+        .extracting(Anomaly::number)
+        .containsAll(doomed);
   }
 
   /**
@@ -102,30 +145,5 @@ class HistoryIT {
     recording.repair(node + " is connected");
     set.awaitWhole(3, 3);
     return doomed;
-  }
-
-  private static List<Anomaly> judge(String scenario, History history) {
-    List<Anomaly> anomalies = Checker.check(history);
-    System.out.printf(
-        "Figures: a history with %s and seed %d: %s, %d anomalies%n",
-        scenario, SEED, history.summary(), anomalies.size());
-    return anomalies;
-  }
-
-  /** Whatever fails, the message has the seed and the file of the history. */
-  private void withClients(String w, Trial trial) {
-    Path file =
-        Checkout.ROOT.resolve("tests/e2e/target/histories/w-%s-seed-%d.jsonl".formatted(w, SEED));
-    try (Nodes nodes = Nodes.up();
-        TestSet set = TestSet.inNamespace("history-" + w).changing(Nodes::place).start()) {
-      set.awaitConverged();
-      try (Recording recording = Recording.start(set, w, SEED, file)) {
-        recording.awaitWrites();
-        trial.run(nodes, set, recording);
-      }
-    } catch (Exception | AssertionError e) {
-      throw new AssertionError(
-          "With -De2e.historySeed=%d, and the history in %s: %s".formatted(SEED, file, e), e);
-    }
   }
 }

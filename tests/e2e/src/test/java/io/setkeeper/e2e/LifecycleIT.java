@@ -134,7 +134,8 @@ class LifecycleIT {
       sockets = new SocketWatch(set);
       if (VARIANT.equals("create") && installation instanceof Installation.Created files) {
         files.install(
-            target.withMongod(firstImage), it -> withParallelRestore(withSecondRepository(it)));
+            target.withMongod(firstImage),
+            it -> Backups.seedingAtAnySize(withSecondRepository(it)));
       } else {
         installation.install(target.withMongod(firstImage));
       }
@@ -151,13 +152,6 @@ class LifecycleIT {
     String source = new Page("docs/backup/repositories.md").block("yaml", "SECOND_");
     return manifest.replaceAll(
         "(?m)^ {12}name: shop-backup-password\n( {12}optional: true\n)?", "$0" + source.indent(8));
-  }
-
-  /** All members restore the base backup, and new ones are seeded, however small it is. */
-  private static String withParallelRestore(String manifest) {
-    return manifest.replaceAll(
-        "(?m)^( +)- name: SETKEEPER_BACKUP_OF$",
-        "$1- name: SETKEEPER_RESTORE_ALL_MEMBERS_MB\n$1  value: \"0\"\n$0");
   }
 
   private void migrateTo(Installation.Created files) throws Exception {

@@ -9,24 +9,17 @@ import com.mongodb.client.MongoDatabase;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.setkeeper.e2e.history.Login;
 import io.setkeeper.fixture.Backups;
 import io.setkeeper.fixture.Containers;
 import io.setkeeper.fixture.Mongods;
 import io.setkeeper.fixture.TestSet;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -62,7 +55,7 @@ record ReferenceSet(TestSet members) {
         tls ->
             tls.enabled(true)
                 .invalidHostNameAllowed(true)
-                .context(trusting(secret("shop-tls", "ca.crt"))));
+                .context(Login.trusting(secret("shop-tls", "ca.crt"))));
   }
 
   /** Connections of another user, which the caller closes. */
@@ -76,23 +69,9 @@ record ReferenceSet(TestSet members) {
         });
   }
 
-  private static SSLContext trusting(String pem) {
-    try {
-      KeyStore store = KeyStore.getInstance("PKCS12");
-      store.load(null, null);
-      for (Certificate ca :
-          CertificateFactory.getInstance("X.509")
-              .generateCertificates(new ByteArrayInputStream(pem.getBytes(UTF_8)))) {
-        store.setCertificateEntry("ca-" + store.size(), ca);
-      }
-      TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-      trust.init(store);
-      SSLContext context = SSLContext.getInstance("TLS");
-      context.init(null, trust.getTrustManagers(), null);
-      return context;
-    } catch (GeneralSecurityException | IOException e) {
-      throw new IllegalStateException(e);
-    }
+  /** What the application's connection Secret has now. */
+  Login login() {
+    return new Login(secret("shop-app-connection", "uri"), secret("shop-app-connection", "ca.crt"));
   }
 
   /** An entry of a Secret; empty if the Secret lacks it. */

@@ -37,6 +37,16 @@ record Terminal(Shell shell, String namespace, UnaryOperator<String> script) {
         UnaryOperator.identity());
   }
 
+  /** The same terminal, but {@code setkeeper} is that of another checkout. */
+  Terminal withCliOf(Path checkout) {
+    Cli cli =
+        new Cli(
+            () -> shell.setkeeper().builder().command(checkout.resolve("setkeeper").toString()),
+            List.of(),
+            Run.LONG);
+    return new Terminal(new Shell(cli, shell.directory()), namespace, script);
+  }
+
   /** The same terminal after these variables were exported. */
   Terminal with(Map<String, String> variables) {
     return new Terminal(

@@ -9,7 +9,7 @@ package io.setkeeper.e2e.history;
 public record Anomaly(Kind kind, long number, String where) {
   /** The promises that can be broken. */
   public enum Kind {
-    /** An acknowledged write is missing at the end. */
+    /** An acknowledged write is missing at the end, or in a copy. */
     LOST,
     /** A list has a number more than once. */
     APPLIED_TWICE,
@@ -20,7 +20,15 @@ public record Anomaly(Kind kind, long number, String where) {
     /** One snapshot has a transaction's number in some of its lists, and not in others. */
     APPLIED_IN_PART,
     /** A majority read found a number that is not at that place of its list at the end. */
-    READ_TAKEN_BACK
+    READ_TAKEN_BACK,
+    /** A restore has a write that began after its target time. */
+    AFTER_THE_TARGET,
+    /** The change stream has skipped an acknowledged write. */
+    CHANGE_MISSED,
+    /** It has reported a write twice, out of order, or although that write is gone at the end. */
+    CHANGE_WRONG,
+    /** No write was acknowledged for too long, without an excuse. */
+    WRITES_STOPPED
   }
 
   @Override

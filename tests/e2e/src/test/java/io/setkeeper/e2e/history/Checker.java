@@ -1,21 +1,30 @@
 package io.setkeeper.e2e.history;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
 import static java.util.stream.Collectors.toMap;
 
 import io.setkeeper.e2e.history.Anomaly.Kind;
+import io.setkeeper.e2e.history.Event.Change;
+import io.setkeeper.e2e.history.Event.Copy;
 import io.setkeeper.e2e.history.Event.End;
+import io.setkeeper.e2e.history.Event.NewStream;
 import io.setkeeper.e2e.history.Event.Outcome;
 import io.setkeeper.e2e.history.Event.Read;
+import io.setkeeper.e2e.history.Event.Rewind;
 import io.setkeeper.e2e.history.Event.Write;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
 /**
- * The judge of a history. It is pure, and uses no time.
+ * The judge of a history. It is pure.
  *
  * <p>Lists only grow, and what a majority has committed is never rolled back. So each majority read
  * must be a prefix of its list at the end. It may be a short one: a secondary or a deposed primary
@@ -24,14 +33,22 @@ import java.util.function.Function;
  *
  * <p>A write with an unknown outcome may be there or not. If it is, it must be there once and
  * whole.
+ *
+ * <p>A {@link Copy} has the writes that were acknowledged before its time, and none that began
+ * after it. The end is such a copy, too. A {@link Rewind} undoes the writes between its target and
+ * its switch, so what clients saw before it counts only up to that target.
  */
 public final class Checker {
+  private final History history;
   private final Map<Long, Write> writes;
+  private final List<Rewind> rewinds;
   private final Map<String, List<Long>> end;
   private final List<Anomaly> found = new ArrayList<>();
 
   private Checker(History history) {
+    this.history = history;
     writes = history.all(Write.class).collect(toMap(Write::number, Function.identity()));
+    rewinds = history.all(Rewind.class).toList();
     end =
         history
             .all(End.class)
@@ -43,28 +60,73 @@ public final class Checker {
   /** Returns the anomalies of a history that has its {@link End}. */
   public static List<Anomaly> check(History history) {
     Checker checker = new Checker(history);
-    history.all(Write.class).forEach(checker::checkWrite);
-    checker.end.forEach(checker::checkList);
+    checker.checkCopy(new Copy(Long.MAX_VALUE, Long.MAX_VALUE, "at the end", checker.end));
+    history.all(Copy.class).forEach(checker::checkCopy);
     history.all(Read.class).forEach(checker::checkRead);
+    history.all(NewStream.class).forEach(checker::checkStream);
+    checker.found.addAll(stoppedWrites(history));
     return List.copyOf(checker.found);
   }
 
-  private void checkWrite(Write write) {
+  /** Returns the stalls that broke the promise. The history needs no end. */
+  public static List<Anomaly> stoppedWrites(History history) {
+    return history
+        .stalls()
+        .filter(it -> it.length().compareTo(Promises.LONGEST_STALL) > 0)
+        .map(
+            it ->
+                new Anomaly(
+                    Kind.WRITES_STOPPED,
+                    it.next().number(),
+                    "the first for %d ms after %s"
+                        .formatted(it.length().toMillis(), Instant.ofEpochMilli(it.start()))))
+        .toList();
+  }
+
+  private void checkCopy(Copy copy) {
+    history.all(Write.class).forEach(write -> checkWrite(write, copy));
+    copy.lists().forEach((key, list) -> checkList(key, list, copy));
+    copy.lists().forEach((key, list) -> checkPrefix(key, list, copy.start(), copy.what()));
+  }
+
+  private void checkWrite(Write write, Copy copy) {
     List<String> without =
-        write.keys().stream().filter(key -> !list(end, key).contains(write.number())).toList();
-    String where = "not in " + without + " at the end";
-    if (write.outcome() == Outcome.ACKNOWLEDGED && !without.isEmpty()) {
+        write.keys().stream()
+            .filter(key -> !list(copy.lists(), key).contains(write.number()))
+            .toList();
+    if (without.isEmpty()) {
+      return;
+    }
+    String where = "not in " + without + " " + copy.what();
+    if (isRequired(write, copy)) {
       found.add(
           new Anomaly(
               Kind.LOST, write.number(), "acknowledged by " + write.member() + ", " + where));
     }
-    if (!without.isEmpty() && without.size() < write.keys().size()) {
+    if (without.size() < write.keys().size()) {
       found.add(new Anomaly(Kind.APPLIED_IN_PART, write.number(), where));
     }
   }
 
-  private void checkList(String key, List<Long> list) {
-    String where = "in " + key + " at the end";
+  private boolean isRequired(Write write, Copy copy) {
+    return write.outcome() == Outcome.ACKNOWLEDGED
+        && write.end() <= copy.start()
+        && rewindsBefore(copy).stream()
+            .noneMatch(it -> it.target() < write.end() && write.end() < it.start());
+  }
+
+  private boolean isTooLate(Write write, Copy copy) {
+    return write.start() > copy.end()
+        || rewindsBefore(copy).stream()
+            .anyMatch(it -> it.target() < write.start() && write.end() < it.start());
+  }
+
+  private List<Rewind> rewindsBefore(Copy copy) {
+    return rewinds.stream().filter(it -> it.start() <= copy.end()).toList();
+  }
+
+  private void checkList(String key, List<Long> list, Copy copy) {
+    String where = "in " + key + " " + copy.what();
     Set<Long> before = new HashSet<>();
     for (long number : list) {
       Write write = writes.get(number);
@@ -74,13 +136,15 @@ public final class Checker {
         found.add(new Anomaly(Kind.NEVER_WRITTEN, number, where));
       } else if (write.outcome() == Outcome.FAILED) {
         found.add(new Anomaly(Kind.FAILED_BUT_APPLIED, number, where));
+      } else if (isTooLate(write, copy)) {
+        found.add(new Anomaly(Kind.AFTER_THE_TARGET, number, where));
       }
     }
   }
 
   private void checkRead(Read read) {
     String where = "in the read from %s at %d".formatted(read.member(), read.start());
-    read.lists().forEach((key, list) -> checkPrefix(key, list, where));
+    read.lists().forEach((key, list) -> checkPrefix(key, list, read.end(), where));
     for (long number : read.lists().values().stream().flatMap(List::stream).distinct().toList()) {
       Write write = writes.get(number);
       List<String> without =
@@ -96,13 +160,67 @@ public final class Checker {
     }
   }
 
-  private void checkPrefix(String key, List<Long> read, String where) {
+  private void checkPrefix(String key, List<Long> seen, long time, String where) {
+    List<Long> read = lasting(seen, time);
     List<Long> last = list(end, key);
     for (int i = 0; i < read.size(); i++) {
       if (i == last.size() || !read.get(i).equals(last.get(i))) {
         found.add(new Anomaly(Kind.READ_TAKEN_BACK, read.get(i), "in " + key + " " + where));
         return;
       }
+    }
+  }
+
+  /** Returns the start of a list that no rewind after this time can have undone. */
+  private List<Long> lasting(List<Long> list, long time) {
+    Optional<Long> target = earliestTargetAfter(time);
+    if (target.isEmpty()) {
+      return list;
+    }
+    return list.stream().takeWhile(it -> isAcknowledgedBy(it, target.get())).toList();
+  }
+
+  private boolean isAcknowledgedBy(long number, long time) {
+    Write write = writes.get(number);
+    return write != null && write.outcome() == Outcome.ACKNOWLEDGED && write.end() <= time;
+  }
+
+  private Optional<Long> earliestTargetAfter(long time) {
+    return rewinds.stream().filter(it -> it.start() > time).map(Rewind::target).min(Long::compare);
+  }
+
+  /** A stream counts until the next rewind. What it reports after that has no meaning. */
+  private void checkStream(NewStream stream) {
+    long until =
+        rewinds.stream()
+            .mapToLong(Rewind::start)
+            .filter(it -> it > stream.start())
+            .min()
+            .orElse(Long.MAX_VALUE);
+    Map<String, List<Long>> reported =
+        history
+            .all(Change.class)
+            .filter(it -> stream.start() <= it.start() && it.start() < until)
+            .collect(groupingBy(Change::key, mapping(Change::number, toList())));
+    reported.forEach((key, list) -> checkOrder(key, lasting(list, stream.start())));
+    long target = earliestTargetAfter(stream.start()).orElse(Long.MAX_VALUE);
+    for (Write write : history.acknowledged().toList()) {
+      if (write.start() > stream.start()
+          && write.end() <= target
+          && !write.keys().stream().allMatch(key -> list(reported, key).contains(write.number()))) {
+        found.add(new Anomaly(Kind.CHANGE_MISSED, write.number(), "begun at " + write.start()));
+      }
+    }
+  }
+
+  private void checkOrder(String key, List<Long> reported) {
+    int previous = -1;
+    for (long number : reported) {
+      int place = list(end, key).indexOf(number);
+      if (place <= previous) {
+        found.add(new Anomaly(Kind.CHANGE_WRONG, number, "in " + key));
+      }
+      previous = Math.max(previous, place);
     }
   }
 

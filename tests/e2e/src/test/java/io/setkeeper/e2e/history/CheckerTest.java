@@ -127,6 +127,89 @@ class CheckerTest {
   }
 
   @Test
+  void aRestoreHasTheWritesUpToItsTargetAndMayHaveTheOneInProgress() {
+    Event[] writes = {acknowledged(1, 0, 10), acknowledged(2, 15, 25), acknowledged(3, 30, 40)};
+
+    assertThat(check(writes, restored(20, "a 1"), end("a 1 2 3"))).isEmpty();
+    assertThat(check(writes, restored(20, "a 1 2"), end("a 1 2 3"))).isEmpty();
+    assertThat(check(writes, restored(20), end("a 1 2 3"))).containsExactly("LOST 1");
+    assertThat(check(writes, restored(20, "a 1 2 3"), end("a 1 2 3")))
+        .containsExactly("AFTER_THE_TARGET 3");
+    assertThat(check(writes, restored(20, "a 2 1"), end("a 1 2 3")))
+        .containsExactly("READ_TAKEN_BACK 2");
+  }
+
+  @Test
+  void anInPlaceRestoreUndoesJustTheWritesBetweenItsTargetAndItsSwitch() {
+    Event[] run = {
+      acknowledged(1, 0, 10),
+      acknowledged(2, 30, 40),
+      new Event.Read(41, 42, "mongo-1", parse("a 1 2")),
+      new Event.Rewind(50, 20),
+      acknowledged(3, 45, 60)
+    };
+
+    assertThat(check(run, end("a 1 3"))).isEmpty();
+    assertThat(check(run, end("a 3"))).containsExactly("LOST 1", "READ_TAKEN_BACK 1");
+    assertThat(check(run, end("a 1"))).containsExactly("LOST 3");
+    assertThat(check(run, end("a 1 2 3"))).containsExactly("AFTER_THE_TARGET 2");
+  }
+
+  @Test
+  void aCopyFromBeforeAnInPlaceRestoreMustHaveTheWritesThatAreUndoneLater() {
+    Event[] run = {acknowledged(1, 30, 40), new Event.Rewind(50, 20), end()};
+
+    assertThat(check(run, restored(45, "a 1"))).isEmpty();
+    assertThat(check(run, restored(45))).containsExactly("LOST 1");
+  }
+
+  @Test
+  void theChangeStreamReportsEachLaterWriteOnceAndInOrder() {
+    Event[] run = {
+      acknowledged(1, 0, 10),
+      new Event.NewStream(5),
+      acknowledged(2, 11, 12),
+      acknowledged(3, 13, 14),
+      end("a 1 2 3")
+    };
+
+    assertThat(check(run, change(2), change(3))).isEmpty();
+    assertThat(check(run, change(3))).containsExactly("CHANGE_MISSED 2");
+    assertThat(check(run, change(2), change(2), change(3))).containsExactly("CHANGE_WRONG 2");
+    assertThat(check(run, change(3), change(2))).containsExactly("CHANGE_WRONG 2");
+    assertThat(check(run, change(2), change(3), change(4))).containsExactly("CHANGE_WRONG 4");
+  }
+
+  @Test
+  void afterAnInPlaceRestoreOnlyANewChangeStreamCounts() {
+    Event[] run = {
+      new Event.NewStream(0),
+      acknowledged(1, 16, 17),
+      change(1),
+      new Event.Rewind(50, 15),
+      acknowledged(2, 60, 61),
+      new Event.NewStream(70),
+      acknowledged(3, 80, 81),
+      end("a 2 3")
+    };
+
+    assertThat(check(run, new Event.Change(82, "a", 3))).isEmpty();
+    assertThat(check(run)).containsExactly("CHANGE_MISSED 3");
+  }
+
+  @Test
+  void writesMayStopForMoreThanFifteenSecondsOnlyWithAnExcuse() {
+    Event[] run = {
+      acknowledged(1, 0, 0), acknowledged(2, 0, 15_000), acknowledged(3, 0, 30_001), end("a 1 2 3")
+    };
+
+    assertThat(check(run)).containsExactly("WRITES_STOPPED 3");
+    assertThat(check(run, new Event.Excuse(0, 14_000, "earlier")))
+        .containsExactly("WRITES_STOPPED 3");
+    assertThat(check(run, new Event.Excuse(16_000, 29_000, "two faults"))).isEmpty();
+  }
+
+  @Test
   void aHistoryWithoutAnEndIsNotJudged() {
     assertThatIllegalArgumentException().isThrownBy(() -> check(write(1, UNKNOWN, "a")));
   }
@@ -135,6 +218,22 @@ class CheckerTest {
     return Checker.check(new History(List.of(events))).stream()
         .map(anomaly -> anomaly.kind() + " " + anomaly.number())
         .toList();
+  }
+
+  private static List<String> check(Event[] some, Event... more) {
+    return check(Stream.concat(Stream.of(some), Stream.of(more)).toArray(Event[]::new));
+  }
+
+  private static Event acknowledged(long number, long start, long end) {
+    return new Event.Write(start, end, number, List.of("a"), ACKNOWLEDGED, "mongo-0", "");
+  }
+
+  private static Event restored(long target, String... lists) {
+    return new Event.Copy(target, target, "in a restore", parse(lists));
+  }
+
+  private static Event change(long number) {
+    return new Event.Change(20, "a", number);
   }
 
   private static Event write(long number, Outcome outcome, String... keys) {

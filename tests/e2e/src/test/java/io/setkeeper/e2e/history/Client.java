@@ -4,13 +4,12 @@ import static com.mongodb.client.model.Filters.eq;
 import static com.mongodb.client.model.Filters.in;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import com.mongodb.ConnectionString;
-import com.mongodb.MongoClientSettings;
 import com.mongodb.MongoException;
 import com.mongodb.ReadConcern;
 import com.mongodb.ReadPreference;
 import com.mongodb.TransactionOptions;
 import com.mongodb.WriteConcern;
+import com.mongodb.client.ChangeStreamIterable;
 import com.mongodb.client.ClientSession;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
@@ -34,7 +33,13 @@ import org.bson.conversions.Bson;
  * One client of the lists, for one thread, with its own driver and so its own view of the set. The
  * driver retries a write or a commit once, as it does for an application.
  */
-final class Client implements AutoCloseable {
+public final class Client implements AutoCloseable {
+  /** The field with a list's last number. A change event has it under the same name each time. */
+  static final String LAST = "last";
+
+  /** The key of a list without numbers. */
+  static final String BARRIER = "barrier";
+
   private static final String NUMBERS = "numbers";
   private static final int NO_SUCH_TRANSACTION = 251;
   private static final UpdateOptions UPSERT = new UpdateOptions().upsert(true);
@@ -44,14 +49,14 @@ final class Client implements AutoCloseable {
   private final MongoCollection<Document> lists;
   private final WriteConcern concern;
 
-  Client(String uri, WriteConcern concern) {
+  Client(Login login, WriteConcern concern) {
     this.concern = concern;
-    this.driver = connect(uri, member);
-    this.lists = driver.getDatabase("history").getCollection("lists").withWriteConcern(concern);
+    this.driver = connect(login, member);
+    this.lists = driver.getDatabase("shop").getCollection("lists").withWriteConcern(concern);
   }
 
   /** A dead machine closes no socket. Without short time-outs, a client would miss the failover. */
-  private static MongoClient connect(String uri, AtomicReference<String> member) {
+  private static MongoClient connect(Login login, AtomicReference<String> member) {
     CommandListener listener =
         new CommandListener() {
           @Override
@@ -61,8 +66,8 @@ final class Client implements AutoCloseable {
           }
         };
     return MongoClients.create(
-        MongoClientSettings.builder()
-            .applyConnectionString(new ConnectionString(uri))
+        login
+            .settings()
             .retryWrites(true)
             .addCommandListener(listener)
             .applyToSocketSettings(s -> s.connectTimeout(2, SECONDS).readTimeout(3, SECONDS))
@@ -78,11 +83,15 @@ final class Client implements AutoCloseable {
   Write append(long number, String key) {
     long start = begin();
     try {
-      lists.updateOne(eq(key), Updates.push(NUMBERS, number), UPSERT);
+      lists.updateOne(eq(key), appending(number), UPSERT);
       return write(start, number, List.of(key), Outcome.ACKNOWLEDGED, "");
     } catch (MongoException e) {
       return write(start, number, List.of(key), Outcome.UNKNOWN, e.toString());
     }
+  }
+
+  private static Bson appending(long number) {
+    return Updates.combine(Updates.push(NUMBERS, number), Updates.set(LAST, number));
   }
 
   /** Appends to several lists in a transaction, and commits or aborts it. */
@@ -92,7 +101,7 @@ final class Client implements AutoCloseable {
     try (ClientSession session = driver.startSession()) {
       session.startTransaction(snapshot(concern));
       for (String key : keys) {
-        lists.updateOne(session, eq(key), Updates.push(NUMBERS, number), UPSERT);
+        lists.updateOne(session, eq(key), appending(number), UPSERT);
       }
       if (!commits) {
         session.abortTransaction();
@@ -142,7 +151,7 @@ final class Client implements AutoCloseable {
   void awaitMajority() {
     lists
         .withWriteConcern(WriteConcern.MAJORITY)
-        .updateOne(eq("barrier"), Updates.inc("count", 1), UPSERT);
+        .updateOne(eq(BARRIER), Updates.inc("count", 1), UPSERT);
   }
 
   /** What a transaction reads is majority-committed only after a commit with "majority". */
@@ -162,7 +171,12 @@ final class Client implements AutoCloseable {
         .build();
   }
 
-  private static Map<String, List<Long>> byKey(Iterable<Document> documents) {
+  ChangeStreamIterable<Document> changes() {
+    return lists.watch().maxAwaitTime(1, SECONDS);
+  }
+
+  /** Returns the lists in these documents. */
+  public static Map<String, List<Long>> byKey(Iterable<Document> documents) {
     Map<String, List<Long>> found = new TreeMap<>();
     documents.forEach(
         it -> found.put(it.getString("_id"), it.getList(NUMBERS, Long.class, List.of())));

@@ -13,6 +13,13 @@ import tools.jackson.databind.json.JsonMapper;
   @JsonSubTypes.Type(value = Event.Read.class, name = "read"),
   @JsonSubTypes.Type(value = Event.Fault.class, name = "fault"),
   @JsonSubTypes.Type(value = Event.Repair.class, name = "repair"),
+  @JsonSubTypes.Type(value = Event.Change.class, name = "change"),
+  @JsonSubTypes.Type(value = Event.NewStream.class, name = "new-stream"),
+  @JsonSubTypes.Type(value = Event.StreamError.class, name = "stream-error"),
+  @JsonSubTypes.Type(value = Event.Done.class, name = "operation"),
+  @JsonSubTypes.Type(value = Event.Excuse.class, name = "excuse"),
+  @JsonSubTypes.Type(value = Event.Rewind.class, name = "rewind"),
+  @JsonSubTypes.Type(value = Event.Copy.class, name = "copy"),
   @JsonSubTypes.Type(value = Event.End.class, name = "end")
 })
 public sealed interface Event {
@@ -52,6 +59,34 @@ public sealed interface Event {
    */
   record Read(long start, long end, String member, Map<String, List<Long>> lists)
       implements Event {}
+
+  /** An append that the change stream has reported. */
+  record Change(long start, String key, long number) implements Event {}
+
+  /** A change stream was opened without a resume token. It reports all later writes. */
+  record NewStream(long start) implements Event {}
+
+  /** An error after which the change stream was opened again, with its resume token. */
+  record StreamError(long start, String what) implements Event {}
+
+  /** An operation that has finished, or was refused before it changed anything. */
+  record Done(long start, long end, Operation operation, boolean isRefused) implements Event {}
+
+  /** A period in which writes may stop. */
+  record Excuse(long start, long end, String why) implements Event {}
+
+  /**
+   * The switch of an in-place restore. At its start, no member runs.
+   *
+   * @param target the time to which the data returns
+   */
+  record Rewind(long start, long target) implements Event {}
+
+  /**
+   * All lists as they were at some moment from {@code start} to {@code end}, such as those of a
+   * restore.
+   */
+  record Copy(long start, long end, String what, Map<String, List<Long>> lists) implements Event {}
 
   /** Something that the test did to the set. */
   record Fault(long start, String what) implements Event {}

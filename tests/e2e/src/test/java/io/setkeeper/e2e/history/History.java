@@ -1,9 +1,13 @@
 package io.setkeeper.e2e.history;
 
+import io.setkeeper.e2e.history.Event.Change;
+import io.setkeeper.e2e.history.Event.Done;
+import io.setkeeper.e2e.history.Event.Excuse;
 import io.setkeeper.e2e.history.Event.Fault;
 import io.setkeeper.e2e.history.Event.Outcome;
 import io.setkeeper.e2e.history.Event.Read;
 import io.setkeeper.e2e.history.Event.Write;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -19,7 +23,7 @@ public record History(List<Event> events) {
     events = events.stream().sorted(Comparator.comparingLong(Event::start)).toList();
   }
 
-  <T extends Event> Stream<T> all(Class<T> type) {
+  public <T extends Event> Stream<T> all(Class<T> type) {
     return events.stream().filter(type::isInstance).map(type::cast);
   }
 
@@ -41,6 +45,10 @@ public record History(List<Event> events) {
         .count();
   }
 
+  private long finishedOperations() {
+    return all(Done.class).filter(it -> !it.isRefused()).count();
+  }
+
   /** Returns how often an acknowledgement came from another member than the one before it. */
   long changesOfPrimary() {
     List<String> members =
@@ -48,6 +56,25 @@ public record History(List<Event> events) {
     return IntStream.range(1, members.size())
         .filter(i -> !members.get(i).equals(members.get(i - 1)))
         .count();
+  }
+
+  /** The time between two acknowledgements, of which the second is that of {@code next}. */
+  public record Stall(long start, Write next) {
+    public Duration length() {
+      return Duration.ofMillis(next.end() - start);
+    }
+  }
+
+  /** Returns the times between acknowledgements that no {@link Excuse} overlaps. */
+  public Stream<Stall> stalls() {
+    List<Excuse> excuses = all(Excuse.class).toList();
+    List<Write> writes = acknowledged().sorted(Comparator.comparingLong(Write::end)).toList();
+    return IntStream.range(1, writes.size())
+        .mapToObj(i -> new Stall(writes.get(i - 1).end(), writes.get(i)))
+        .filter(
+            stall ->
+                excuses.stream()
+                    .noneMatch(it -> it.start() < stall.next().end() && stall.start() < it.end()));
   }
 
   /** Returns what the run lacks. Without these things, a history with no anomaly shows nothing. */
@@ -65,6 +92,12 @@ public record History(List<Event> events) {
     if (writes(Outcome.FAILED).findAny().isEmpty()) {
       gaps.add("no write that failed");
     }
+    if (all(Change.class).count() < ENOUGH) {
+      gaps.add("hardly any change events");
+    }
+    if (all(Done.class).count() > 2 * finishedOperations() + 1) {
+      gaps.add("most operations were refused");
+    }
     if (all(Fault.class).findAny().isEmpty()) {
       gaps.add("no fault");
     }
@@ -76,14 +109,17 @@ public record History(List<Event> events) {
 
   /** Returns the counts on one line. */
   public String summary() {
-    return ("%d writes acknowledged (%d transactions), %d failed, %d unknown, %d reads, %d faults,"
-            + " %d changes of the primary")
+    return ("%d writes acknowledged (%d transactions), %d failed, %d unknown, %d reads, %d change"
+            + " events, %d operations (%d refused), %d faults, %d changes of the primary")
         .formatted(
             acknowledged().count(),
             transactions(),
             writes(Outcome.FAILED).count(),
             writes(Outcome.UNKNOWN).count(),
             readsOfData(),
+            all(Change.class).count(),
+            all(Done.class).count(),
+            all(Done.class).count() - finishedOperations(),
             all(Fault.class).count(),
             changesOfPrimary());
   }

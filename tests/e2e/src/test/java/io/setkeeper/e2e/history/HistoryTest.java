@@ -2,6 +2,8 @@ package io.setkeeper.e2e.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.e2e.history.Event.Change;
+import io.setkeeper.e2e.history.Event.Done;
 import io.setkeeper.e2e.history.Event.End;
 import io.setkeeper.e2e.history.Event.Fault;
 import io.setkeeper.e2e.history.Event.Outcome;
@@ -20,8 +22,8 @@ class HistoryTest {
     assertThat(new History(run()).gaps()).isEmpty();
     assertThat(new History(run()).summary())
         .isEqualTo(
-            "101 writes acknowledged (50 transactions), 1 failed, 1 unknown, 50 reads, 1 faults,"
-                + " 1 changes of the primary");
+            "101 writes acknowledged (50 transactions), 1 failed, 1 unknown, 50 reads, 50 change"
+                + " events, 2 operations (1 refused), 1 faults, 1 changes of the primary");
   }
 
   @Test
@@ -41,7 +43,18 @@ class HistoryTest {
         .containsExactly(
             "hardly any acknowledged writes outside transactions",
             "hardly any committed transactions",
-            "hardly any reads that found data");
+            "hardly any reads that found data",
+            "hardly any change events");
+  }
+
+  @Test
+  void aRunInWhichMostOperationsAreRefusedShowsNothing() {
+    List<Event> events = run();
+    events.add(new Done(110, 111, Operation.SCALE, true));
+    assertThat(new History(events).gaps()).isEmpty();
+
+    events.add(new Done(112, 113, Operation.SPREAD, true));
+    assertThat(new History(events).gaps()).containsExactly("most operations were refused");
   }
 
   @Test
@@ -71,7 +84,15 @@ class HistoryTest {
       events.add(
           new Write(i, i, 2 * i + 1, List.of("a", "b"), Outcome.ACKNOWLEDGED, "mongo-0", ""));
       events.add(new Read(i, i, "mongo-2", Map.of("a", List.of(0L))));
+      events.add(new Change(i, "a", 2 * i));
     }
+    events.add(new Done(60, 70, Operation.REPLACE, false));
+    events.add(new Done(60, 70, Operation.UPGRADE, true));
+    events.add(new Event.NewStream(71));
+    events.add(new Event.StreamError(72, "no primary"));
+    events.add(new Event.Excuse(73, 74, "two faults"));
+    events.add(new Event.Rewind(76, 75));
+    events.add(new Event.Copy(77, 78, "in a restore", Map.of("a", List.of(0L))));
     events.add(new Read(100, 100, "mongo-2", Map.of("c", List.of())));
     events.add(new Fault(101, "node-2 is switched off"));
     events.add(new Write(102, 103, 998, List.of("a"), Outcome.UNKNOWN, "mongo-1", "two\nlines"));

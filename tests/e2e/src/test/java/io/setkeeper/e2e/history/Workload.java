@@ -1,12 +1,14 @@
 package io.setkeeper.e2e.history;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
 import com.mongodb.MongoException;
 import com.mongodb.ReadPreference;
 import com.mongodb.WriteConcern;
+import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.OutputStream;
+import java.io.InputStreamReader;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,21 +20,29 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.awaitility.core.ConditionFactory;
 
 /**
- * The program of the clients. They write and read until the standard input ends. Then it reads all
- * lists. It prints a line for each {@link Event}.
+ * The program of the clients. They write, read and follow a change stream until the standard input
+ * ends. Then it reads all lists. It prints a line for each {@link Event}.
+ *
+ * <p>Each line of input is {@link #NEW_STREAM}, or a {@link Login} with which all clients connect
+ * again. The first line is a login.
  *
  * <p>Writers and readers are different clients, so that a read that waits for a majority does not
  * keep a writer with {@code w: 1} from writing.
  */
 public final class Workload {
+  /** The line that makes the consumer of the change stream discard its resume token. */
+  public static final String NEW_STREAM = "new-stream";
+
   private static final int WRITERS = 4;
   private static final int READERS = 2;
   private static final int KEYS = 4;
-  private static final int LONGEST_PAUSE_MILLIS = 200;
+  private static final int LONGEST_PAUSE_MILLIS = 400;
 
   /**
    * The time until the clients take new lists. Reads stay short, and a transaction that lost its
@@ -40,14 +50,14 @@ public final class Workload {
    */
   private static final Duration LIFE_OF_A_LIST = Duration.ofSeconds(10);
 
-  private final String uri;
   private final WriteConcern concern;
   private final long start = System.nanoTime();
   private final AtomicLong numbers = new AtomicLong();
   private final CountDownLatch stop = new CountDownLatch(1);
+  private volatile Login login;
 
-  private Workload(String uri, WriteConcern concern) {
-    this.uri = uri;
+  private Workload(Login login, WriteConcern concern) {
+    this.login = login;
     this.concern = concern;
   }
 
@@ -56,7 +66,7 @@ public final class Workload {
    *
    * @param w the write concern: {@code majority} or a number
    */
-  public static List<String> command(String uri, String w, long seed) {
+  public static List<String> command(String w, long seed) {
     return List.of(
         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
         "-XX:TieredStopAtLevel=1",
@@ -68,7 +78,6 @@ public final class Workload {
         "-Dsun.net.inetaddr.ttl=1",
         "-Dsun.net.inetaddr.negative.ttl=0",
         Workload.class.getName(),
-        uri,
         w,
         Long.toString(seed));
   }
@@ -76,41 +85,66 @@ public final class Workload {
   /** Runs the clients, with the arguments of {@link #command}. */
   public static void main(String[] args) throws IOException, InterruptedException {
     WriteConcern concern =
-        args[1].equals("majority")
+        args[0].equals("majority")
             ? WriteConcern.MAJORITY
-            : new WriteConcern(Integer.parseInt(args[1]));
-    new Workload(args[0], concern).run(new Random(Long.parseLong(args[2])));
+            : new WriteConcern(Integer.parseInt(args[0]));
+    try (BufferedReader input = new BufferedReader(new InputStreamReader(System.in, UTF_8))) {
+      new Workload(Login.parse(Objects.requireNonNull(input.readLine())), concern)
+          .run(input, new Random(Long.parseLong(args[1])));
+    }
   }
 
-  private void run(Random seeds) throws IOException, InterruptedException {
-    try (Client client = new Client(uri, concern)) {
+  private void run(BufferedReader input, Random seeds) throws IOException, InterruptedException {
+    try (Client client = new Client(login, concern)) {
       persistently().untilAsserted(client::awaitMajority);
     }
+    Follower follower = new Follower(Workload::print);
+    Thread following = start(() -> repeat(follower::step, follower::isDone));
     List<Thread> clients = new ArrayList<>();
     for (int i = 0; i < WRITERS + READERS; i++) {
       BiConsumer<Client, Random> step = i < WRITERS ? this::write : this::read;
       Random random = new Random(seeds.nextLong());
       clients.add(
-          Thread.ofPlatform()
-              .daemon()
-              .uncaughtExceptionHandler(Workload::crash)
-              .start(() -> repeat(step, random)));
+          start(() -> repeat(it -> step.accept(it, random), () -> stopsAfterPause(random))));
     }
-    System.in.transferTo(OutputStream.nullOutputStream());
+    for (String line = input.readLine(); line != null; line = input.readLine()) {
+      if (line.equals(NEW_STREAM)) {
+        follower.discardToken();
+      } else {
+        login = Login.parse(line);
+      }
+    }
     stop.countDown();
     for (Thread client : clients) {
       client.join();
     }
-    try (Client client = new Client(uri, concern)) {
-      print(persistently().until(client::readAll, Objects::nonNull));
+    follower.stopAtTheNextBarrier();
+    try (Client client = new Client(login, concern)) {
+      Event end = persistently().until(client::readAll, Objects::nonNull);
+      // If the stream does not get there, the checker reports what it has missed.
+      var _ = following.join(Duration.ofMinutes(1));
+      print(end);
     }
   }
 
-  private void repeat(BiConsumer<Client, Random> step, Random random) {
-    try (Client client = new Client(uri, concern)) {
-      while (!stop.await(random.nextInt(LONGEST_PAUSE_MILLIS), TimeUnit.MILLISECONDS)) {
-        step.accept(client, random);
+  private static Thread start(Runnable client) {
+    return Thread.ofPlatform().daemon().uncaughtExceptionHandler(Workload::crash).start(client);
+  }
+
+  private void repeat(Consumer<Client> step, BooleanSupplier isDone) {
+    while (!isDone.getAsBoolean()) {
+      Login used = login;
+      try (Client client = new Client(used, concern)) {
+        do {
+          step.accept(client);
+        } while (used.equals(login) && !isDone.getAsBoolean());
       }
+    }
+  }
+
+  private boolean stopsAfterPause(Random random) {
+    try {
+      return stop.await(random.nextInt(LONGEST_PAUSE_MILLIS), TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       throw new IllegalStateException(e);
     }

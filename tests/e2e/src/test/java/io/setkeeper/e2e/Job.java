@@ -1,0 +1,160 @@
+package io.setkeeper.e2e;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.setkeeper.testkit.Background;
+import io.setkeeper.testkit.Run;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An operation in progress: the commands that its owner types one after the other, and types again
+ * after a failure. They impersonate a user of their own, so the audit log shows what they changed.
+ */
+final class Job {
+  /** A command that takes longer hangs. Each wait of a command has a much shorter timeout. */
+  private static final Duration LONGEST_COMMAND = Duration.ofMinutes(15);
+
+  private static final int REFUSED = 2;
+
+  /** A part of an operation. */
+  sealed interface Step {
+    /** A command line without quotes, unless it is one of kubectl. It is asked for only once. */
+    record Command(Supplier<String> line) implements Step {}
+
+    /** Something else that the owner or the test does. It gets the output so far. */
+    record Action(Consumer<String> action) implements Step {}
+  }
+
+  private final String name;
+  private final Terminal terminal;
+  private final Recording recording;
+  private final Audit audit;
+  private final Deque<Step> steps;
+  private final StringBuilder output = new StringBuilder();
+  private @Nullable String line;
+  private String lastOutput = "";
+  private int exitCode;
+  private int linesUntilKill;
+
+  /**
+   * @param name a name that no other job of the cluster has
+   */
+  Job(String name, List<Step> steps, ReferenceSet shop, Terminal terminal, Recording recording)
+      throws IOException {
+    this.name = name;
+    this.steps = new ArrayDeque<>(steps);
+    this.recording = recording;
+    var target = shop.members().target();
+    audit = Audit.begin(target.node().orElseThrow(), shop.members().namespace());
+    Path kubeconfig =
+        Files.writeString(
+            terminal.shell().directory().resolve(name + ".kubeconfig"),
+            Files.readString(target.kubeconfig())
+                .replace(
+                    "\n  user:\n",
+                    "\n  user:\n    as: %s\n    as-groups: ['system:masters']\n".formatted(name)));
+    this.terminal = terminal.with(Map.of("KUBECONFIG", kubeconfig.toString()));
+  }
+
+  /**
+   * Continues until a command fails.
+   *
+   * @param killedAfterLines the lines of output after which the running command is killed
+   */
+  void advance(OptionalInt killedAfterLines) throws IOException, InterruptedException {
+    linesUntilKill = killedAfterLines.orElse(-1);
+    while (!steps.isEmpty()) {
+      switch (steps.getFirst()) {
+        case Step.Action it -> it.action().accept(output());
+        case Step.Command it -> {
+          line = line == null ? it.line().get() : line;
+          type(line);
+          if (exitCode != 0) {
+            return;
+          }
+          line = null;
+        }
+      }
+      steps.removeFirst();
+    }
+  }
+
+  private void type(String command) throws IOException, InterruptedException {
+    recording.journal().note("%s$ %s".formatted(name, command));
+    int before = output.length();
+    if (command.startsWith("setkeeper ")) {
+      exitCode = follow(terminal.command(command).builder().redirectErrorStream(true).start());
+    } else {
+      Run run = terminal.run(command);
+      run.all().lines().forEach(this::print);
+      exitCode = run.exitCode();
+    }
+    lastOutput = output.substring(before);
+    recording.journal().note("%s: exit code %d".formatted(name, exitCode));
+  }
+
+  private int follow(Process process) throws IOException, InterruptedException {
+    CompletableFuture<Process> end =
+        process.onExit().orTimeout(LONGEST_COMMAND.toSeconds(), TimeUnit.SECONDS);
+    var _ = end.whenComplete((_, _) -> Background.kill(process));
+    process.getOutputStream().close();
+    try (BufferedReader lines = process.inputReader(UTF_8)) {
+      for (String said = lines.readLine(); said != null; said = lines.readLine()) {
+        print(said);
+        if (--linesUntilKill == 0 && process.isAlive()) {
+          Background.kill(process);
+          var _ = recording.fault("KILLED_COMMAND of " + name);
+        }
+      }
+    }
+    int code = process.waitFor();
+    if (end.isCompletedExceptionally()) {
+      throw new AssertionError("%s hangs: %s".formatted(name, line));
+    }
+    return code;
+  }
+
+  private void print(String said) {
+    output.append(said).append('\n');
+    recording.journal().note("%s| %s".formatted(name, said));
+  }
+
+  boolean isFinished() {
+    return steps.isEmpty();
+  }
+
+  /** Whether the last command was refused, and no command of this job has changed an object. */
+  boolean isRefused() throws IOException {
+    return exitCode == REFUSED && changes().isEmpty();
+  }
+
+  private Set<String> changes() throws IOException {
+    return audit.changesOf(name);
+  }
+
+  /** All that its commands have printed. */
+  String output() {
+    return output.toString();
+  }
+
+  /** Says why it is neither finished nor refused. */
+  String failure() throws IOException {
+    return "%s has changed %s, but '%s' still ends with exit code %d:%n%s"
+        .formatted(name, changes(), line, exitCode, lastOutput);
+  }
+}
