@@ -64,7 +64,7 @@ class HistoryIT {
             try (Recording recording =
                 new Recording(node, shop.login(), "majority", seed, evidence.journal())) {
               Faults faults = new Faults(nodes, members, bucket, recording);
-              assertThat(new RandomRun(shop, terminal, faults, evidence).play(schedule, length))
+              assertThat(new RandomRun(schedule, shop, terminal, faults, evidence).play(length))
                   .as("the broken promises")
                   .isEmpty();
             }

@@ -49,6 +49,7 @@ final class RandomRun {
   private static final int MOST_ANOMALIES = 20;
   private static final String WAIT = "setkeeper status -n shop --context prod --wait --timeout ";
 
+  private final Schedule schedule;
   private final ReferenceSet shop;
   private final Terminal terminal;
   private final Faults faults;
@@ -62,7 +63,8 @@ final class RandomRun {
   private int rounds;
   private int stalls;
 
-  RandomRun(ReferenceSet shop, Terminal terminal, Faults faults, Evidence evidence) {
+  RandomRun(Schedule schedule, ReferenceSet shop, Terminal terminal, Faults faults, Evidence evidence) {
+    this.schedule = schedule;
     this.shop = shop;
     this.terminal = terminal;
     this.faults = faults;
@@ -72,7 +74,7 @@ final class RandomRun {
   }
 
   /** Begins rounds for this time, restores a random second, and returns the broken promises. */
-  List<String> play(Schedule schedule, Duration length) throws Exception {
+  List<String> play(Duration length) throws Exception {
     Instant start = Instant.now();
     recording.awaitWrites();
     Warnings warnings = warnings();
@@ -241,7 +243,7 @@ final class RandomRun {
     } catch (ConditionTimeoutException e) {
       Warnings last = warnings();
       Map<String, String> kept = remaining(last, codes);
-      kept.values().forEach(it -> report("status keeps a false warning: " + it));
+      kept.values().forEach(it -> report("status keeps showing: " + it));
       reportedWarnings.addAll(kept.keySet());
       return last;
     }
@@ -254,7 +256,7 @@ final class RandomRun {
   }
 
   private Warnings warnings() {
-    return new Warnings(shop.members(), Status.of(shop.members().clusterCli()));
+    return new Warnings(shop.members(), schedule.shape(), Status.of(shop.members().clusterCli()));
   }
 
   private void report(String finding) {

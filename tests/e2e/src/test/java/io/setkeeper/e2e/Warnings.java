@@ -1,6 +1,7 @@
 package io.setkeeper.e2e;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.setkeeper.e2e.history.Shape;
 import io.setkeeper.fixture.Mongods;
 import io.setkeeper.fixture.Seen;
 import io.setkeeper.fixture.TestSet;
@@ -17,7 +18,7 @@ import tools.jackson.databind.JsonNode;
  *
  * @param status the answer of {@code status -o json}
  */
-record Warnings(TestSet set, JsonNode status) {
+record Warnings(TestSet set, Shape shape, JsonNode status) {
   /** They are about the version of MongoDB, or about something that has happened. */
   private static final Set<String> TRUE_AT_ANY_TIME =
       Set.of("unsafe-version", "writes-rolled-back");
@@ -31,7 +32,10 @@ record Warnings(TestSet set, JsonNode status) {
     return point.path("pods").valueStream().map(JsonNode::asString).collect(Collectors.toSet());
   }
 
-  /** Returns the warnings that are not true, by their codes. */
+  /**
+   * Returns the warnings that are not true, by their codes. A wrong number of voters is among them,
+   * because a true warning of its consequences must not excuse it.
+   */
   Map<String, String> untrue() {
     Map<String, String> found = new TreeMap<>();
     Stream.of("/problems", "/warnings", "/backup/warnings", "/open")
@@ -51,6 +55,11 @@ record Warnings(TestSet set, JsonNode status) {
         .valueStream()
         .filter(it -> !stopsWrites(it.path("name").asString()))
         .forEach(it -> found.put("single point of failure", it.toString()));
+    long voters = status.path("members").valueStream().filter(it -> it.path("votes").asInt() > 0).count();
+    int expected = shape.voters(status.path("members").size());
+    if (voters != expected) {
+      found.put("voters", "%d members vote instead of %d".formatted(voters, expected));
+    }
     return found;
   }
 

@@ -42,6 +42,15 @@ public record Shape(
         random.nextInt(3) > 0);
   }
 
+  /** Returns how many members must vote at a size: the largest odd number of those that may. */
+  public int voters(int size) {
+    long barred =
+        members.entrySet().stream()
+            .filter(it -> it.getKey() < size && it.getValue().contains("\"votes\": 0"))
+            .count();
+    return size - barred == 5 ? 5 : 3;
+  }
+
   private static String any(Random random, String... choices) {
     return choices[random.nextInt(choices.length)];
   }
