@@ -197,11 +197,6 @@ public final class Kube implements AutoCloseable {
     api.send(ref.collection(), "POST", object.toString());
   }
 
-  /** Creates an object, and returns it as the server has it now. */
-  public ObjectNode createNew(Ref ref, JsonNode object) {
-    return Json.parse(api.send(ref.collection(), "POST", object.toString()));
-  }
-
   /**
    * Checks that the server would create an object, in a dry run that stores nothing. As for
    * kubectl, the server refuses unknown fields. Otherwise it would silently drop them.

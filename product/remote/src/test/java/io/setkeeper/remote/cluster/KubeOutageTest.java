@@ -100,11 +100,11 @@ class KubeOutageTest {
     assertThat(kube.find(SECRET)).isEmpty();
 
     api.failNext(FakeApi.LOST);
-    ObjectNode created = kube.createNew(SECRET, secret("YQ=="));
+    kube.create(SECRET, secret("YQ=="));
+    ObjectNode created = kube.find(SECRET).orElseThrow();
     api.failNext(FakeApi.LOST);
     kube.delete(SECRET, created);
 
-    assertThat(Json.uid(created)).isNotEmpty();
     assertThat(kube.find(SECRET)).isEmpty();
   }
 

@@ -70,9 +70,10 @@ class ObjectCreationTest {
   void onlyOneCanCreateANamespaceAndNobodyDeletesThatOfAnother() {
     Ref ref = Ref.to(Kind.NAMESPACE, "", "past");
     ObjectNode object = Json.parse("{\"metadata\": {\"name\": \"past\"}}");
-    ObjectNode created = kube.createNew(ref, object);
+    kube.create(ref, object);
+    ObjectNode created = kube.find(ref).orElseThrow();
 
-    assertThatThrownBy(() -> kube.createNew(ref, object))
+    assertThatThrownBy(() -> kube.create(ref, object))
         .isInstanceOfSatisfying(ApiException.class, e -> assertThat(e.code()).isEqualTo(409));
     ObjectNode another = created.deepCopy();
     Json.with(another, "metadata").put("uid", "another");
