@@ -1,5 +1,6 @@
 package io.setkeeper.history;
 
+import io.setkeeper.core.state.ExponentialBackoff;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -17,6 +18,8 @@ public record WritePace(Instant paidUntil, int failures) {
   /** After so many failures, a permission is missing, or the API server is unavailable for long. */
   private static final int LASTING = 20;
 
+  private static final ExponentialBackoff RETRY =
+      new ExponentialBackoff(Duration.ofMillis(500), Duration.ofSeconds(32));
   private static final Duration COST = Duration.ofSeconds(15);
   private static final Duration BURST = COST.multipliedBy(30);
 
@@ -30,7 +33,7 @@ public record WritePace(Instant paidUntil, int failures) {
     if (failures > LASTING) {
       usual = Duration.ofMinutes(5);
     } else if (failures > 0) {
-      usual = Duration.ofMillis(250L << Math.min(failures, 7)).plus(spread);
+      usual = RETRY.afterFailures(failures).plus(spread);
     } else if (sighting.isEnding() || sighting.duty() == HistoryObservation.Duty.PRIMARY) {
       usual = Duration.ofMillis(500);
     } else {

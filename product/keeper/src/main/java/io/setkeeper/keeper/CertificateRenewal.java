@@ -2,6 +2,7 @@ package io.setkeeper.keeper;
 
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.loop.Reconciliation;
+import io.setkeeper.core.state.ExponentialBackoff;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.keeper.loop.ControlLoop;
 import io.setkeeper.mongodb.tls.CertificateView;
@@ -22,8 +23,8 @@ import java.util.function.Supplier;
 final class CertificateRenewal implements ControlLoop.Listener {
 
   private static final Duration INTERVAL = Duration.ofSeconds(30);
-  private static final Duration SHORTEST_PAUSE = Duration.ofMinutes(1);
-  private static final Duration LONGEST_PAUSE = Duration.ofMinutes(10);
+  private static final ExponentialBackoff RETRY =
+      new ExponentialBackoff(Duration.ofMinutes(1), Duration.ofMinutes(10));
 
   private static final Duration LONGEST_RELOAD_PAUSE = Duration.ofHours(1);
 
@@ -40,7 +41,7 @@ final class CertificateRenewal implements ControlLoop.Listener {
 
   private Optional<CertificateView> inFile = Optional.empty();
   private Instant nextAttempt = Instant.MIN;
-  private Duration pause = SHORTEST_PAUSE;
+  private Duration pause = RETRY.first();
   private Optional<String> activeCas = Optional.empty();
   private Instant casChanged = Instant.MIN;
   private Instant nextReload = Instant.MIN;
@@ -103,7 +104,7 @@ final class CertificateRenewal implements ControlLoop.Listener {
       }
       inFile = file;
       nextAttempt = now;
-      pause = SHORTEST_PAUSE;
+      pause = RETRY.first();
     }
     Optional<String> cas = readActiveCas.get();
     if (!cas.equals(activeCas)) {
@@ -157,11 +158,10 @@ final class CertificateRenewal implements ControlLoop.Listener {
       events.loaded(next);
       return;
     }
-    if (!pause.equals(SHORTEST_PAUSE)) {
+    if (!pause.equals(RETRY.first())) {
       events.notLoaded(old, outcome, now);
     }
     nextAttempt = now.plus(pause);
-    Duration twice = pause.multipliedBy(2);
-    pause = twice.compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : twice;
+    pause = RETRY.after(pause);
   }
 }

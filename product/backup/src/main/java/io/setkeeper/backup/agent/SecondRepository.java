@@ -4,6 +4,7 @@ import io.setkeeper.backup.disk.DiskSpace;
 import io.setkeeper.backup.task.AbortedException;
 import io.setkeeper.backup.task.FailureReason;
 import io.setkeeper.backup.task.Interruption;
+import io.setkeeper.core.state.ExponentialBackoff;
 import io.setkeeper.mongodb.backup.SecondReport;
 import io.setkeeper.mongodb.backup.Topology;
 import io.setkeeper.mongodb.backup.Window;
@@ -43,6 +44,8 @@ import org.slf4j.LoggerFactory;
 final class SecondRepository {
   private static final Logger LOG = LoggerFactory.getLogger(SecondRepository.class);
   private static final Duration HOUR = Duration.ofHours(1);
+  private static final ExponentialBackoff RETRY =
+      new ExponentialBackoff(Duration.ofSeconds(30), HOUR);
 
   /**
    * What the backup process knows of its set.
@@ -253,16 +256,13 @@ final class SecondRepository {
   }
 
   private void failed(String id, String why) {
-    Duration pause =
-        Optional.ofNullable(failures.get(id))
-            .map(it -> it.pause().multipliedBy(2))
-            .orElse(Duration.ofSeconds(30));
+    Duration last = Optional.ofNullable(failures.get(id)).map(Failure::pause).orElse(Duration.ZERO);
     failures.put(
         id,
         new Failure(
             "the snapshot %.8s can't be copied: %s".formatted(id, why),
             clock.instant(),
-            Collections.min(List.of(pause, HOUR))));
+            RETRY.after(last)));
   }
 
   private void expire(CopyPlan plan) throws InterruptedException {

@@ -8,6 +8,7 @@ import io.setkeeper.core.join.SourcePrimary;
 import io.setkeeper.core.reconcile.Fencing;
 import io.setkeeper.core.reconcile.SeedAdmission;
 import io.setkeeper.core.reconcile.StallRecovery;
+import io.setkeeper.core.state.ExponentialBackoff;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.Snapshot;
@@ -34,6 +35,10 @@ public final class RequeuePolicy {
 
   /** While a pod may be about to ask to be seeded. */
   private static final Duration FOR_SEED_REQUEST = Duration.ofSeconds(1);
+
+  /** After an action that has failed. */
+  private static final ExponentialBackoff RETRY =
+      new ExponentialBackoff(CLOSE, CLOSE.multipliedBy(1024));
 
   /** The delay is at least the time waited so far, divided by this number. */
   private static final int AGE_SHARE = 40;
@@ -100,7 +105,7 @@ public final class RequeuePolicy {
       failures = 0;
       return Duration.ZERO;
     }
-    return shorter(CLOSE.multipliedBy(1L << Math.min(failures++, 10)), longest);
+    return shorter(RETRY.afterFailures(++failures), longest);
   }
 
   private Duration closely(Decision decision, Duration least, Instant now) {

@@ -1,6 +1,7 @@
 package io.setkeeper.core.sharding;
 
 import io.setkeeper.core.decision.Outcome;
+import io.setkeeper.core.state.ExponentialBackoff;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -25,6 +26,11 @@ public record Coordination(Optional<ClusterDecision.Act> running, Map<String, Re
 
   /** The same for the whole snapshot, whose reading may wait for several silent servers. */
   private static final Duration SNAPSHOT_LASTS = Duration.ofMinutes(2);
+
+  private static final ExponentialBackoff RETRY =
+      new ExponentialBackoff(Duration.ofSeconds(2), Duration.ofSeconds(64));
+  private static final ExponentialBackoff MOVE_RETRY =
+      new ExponentialBackoff(RETRY.first(), Duration.ofSeconds(1024));
 
   /** A failure, and the time from which the command may be sent again. */
   public record Retry(CommandFailure failure, Instant from) {}
@@ -92,7 +98,7 @@ public record Coordination(Optional<ClusterDecision.Act> running, Map<String, Re
                 .filter(it -> it.what().equals(what))
                 .map(CommandFailure::times)
                 .orElse(0);
-    Instant from = now.plusSeconds(1L << Math.min(times, act.action().movesData() ? 10 : 6));
+    Instant from = now.plus((act.action().movesData() ? MOVE_RETRY : RETRY).afterFailures(times));
     Optional<CommandFailure> failure =
         switch (outcome) {
           case Outcome.Done _ -> Optional.empty();

@@ -1,9 +1,9 @@
 package io.setkeeper.keeper.sharding;
 
 import io.setkeeper.core.sharding.ClusterDecision;
+import io.setkeeper.core.state.ExponentialBackoff;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -109,7 +109,7 @@ public final class Coordinator {
                 : BUSY;
         pause =
             decision.reason().what().equals(last)
-                ? Collections.min(List.of(pause.multipliedBy(2), longest))
+                ? new ExponentialBackoff(SHORTEST, longest).after(pause)
                 : SHORTEST;
         last = decision.reason().what();
         if (signals.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS)) {

@@ -1,6 +1,7 @@
 package io.setkeeper.keeper.users;
 
 import io.setkeeper.core.decision.Outcome;
+import io.setkeeper.core.state.ExponentialBackoff;
 import io.setkeeper.core.users.Declaration;
 import io.setkeeper.core.users.Principal;
 import io.setkeeper.mongodb.StoredUsers;
@@ -17,8 +18,8 @@ import java.util.stream.Collectors;
  * the changes after it. The pause doubles, and a corrected declaration ends it.
  */
 final class FailedChanges {
-  private static final Duration FIRST = Duration.ofSeconds(2);
-  private static final Duration LONGEST = Duration.ofMinutes(5);
+  private static final ExponentialBackoff RETRY =
+      new ExponentialBackoff(Duration.ofSeconds(2), Duration.ofMinutes(5));
   private static final Duration UNTIL_CORRECTED = Duration.ofDays(365);
 
   private final InstantSource steady;
@@ -44,10 +45,8 @@ final class FailedChanges {
 
   private void add(Principal principal, String why) {
     Failure before = failures.get(principal);
-    Duration pause = before == null ? FIRST : before.pause().multipliedBy(2);
-    failures.put(
-        principal,
-        new Failure(why, steady.instant(), pause.compareTo(LONGEST) < 0 ? pause : LONGEST));
+    Duration pause = RETRY.after(before == null ? Duration.ZERO : before.pause());
+    failures.put(principal, new Failure(why, steady.instant(), pause));
   }
 
   /** Why the principals rest that do so under these declarations. */

@@ -1,12 +1,12 @@
 package io.setkeeper.keeper.users;
 
 import io.setkeeper.core.decision.Outcome;
+import io.setkeeper.core.state.ExponentialBackoff;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.users.UserChange;
 import io.setkeeper.core.users.UsersView;
 import io.setkeeper.kubernetes.UserReport;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -26,11 +26,12 @@ import org.slf4j.LoggerFactory;
 public final class UserWorker {
   private static final Logger log = LoggerFactory.getLogger(UserWorker.class);
 
-  /** The first pause after something has changed. It doubles up to the longest. */
-  private static final Duration SHORTEST = Duration.ofMillis(250);
-
-  /** Nothing announces a change that a person makes in MongoDB. It is found within this time. */
-  private static final Duration LONGEST = Duration.ofSeconds(15);
+  /**
+   * The pause since the last change. Nothing announces a change that a person makes in MongoDB, so
+   * it is found within the longest pause.
+   */
+  private static final ExponentialBackoff PAUSE =
+      new ExponentialBackoff(Duration.ofMillis(250), Duration.ofSeconds(15));
 
   /** How long a pass waits for a change. A step-down may be due. */
   private static final Duration PATIENCE = Duration.ofSeconds(2);
@@ -113,14 +114,14 @@ public final class UserWorker {
 
   private void run() {
     try {
-      Duration pause = SHORTEST;
+      Duration pause = PAUSE.first();
       while (true) {
         var _ =
             signals.tryAcquire(
                 task.isPresent() ? pause.toMillis() : Long.MAX_VALUE, TimeUnit.MILLISECONDS);
         signals.drainPermits();
         guard.run();
-        pause = work() ? SHORTEST : Collections.min(List.of(pause.multipliedBy(2), LONGEST));
+        pause = work() ? PAUSE.first() : PAUSE.after(pause);
       }
     } catch (InterruptedException | CancellationException ended) {
       access.release();

@@ -1,6 +1,7 @@
 package io.setkeeper.mongodb.connection;
 
 import com.mongodb.MongoSecurityException;
+import io.setkeeper.core.state.ExponentialBackoff;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,8 +15,8 @@ import java.util.function.LongSupplier;
  * grows. Another key file ends it at once. Thread-safe.
  */
 final class RejectedCredentials {
-  static final Duration SHORTEST = Duration.ofSeconds(1);
-  static final Duration LONGEST = Duration.ofMinutes(1);
+  private static final ExponentialBackoff RETRY =
+      new ExponentialBackoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
 
   private final Optional<Path> keyFile;
   private final LongSupplier nanos;
@@ -37,13 +38,8 @@ final class RejectedCredentials {
 
   /** Remembers the answer to an attempt. */
   synchronized void add(MongoSecurityException answer) {
-    Duration pause = last.map(refusal -> longer(refusal.pause())).orElse(SHORTEST);
+    Duration pause = RETRY.after(last.map(Refusal::pause).orElse(Duration.ZERO));
     last = Optional.of(new Refusal(answer, nanos.getAsLong(), pause, key()));
-  }
-
-  private static Duration longer(Duration pause) {
-    Duration twice = pause.multipliedBy(2);
-    return twice.compareTo(LONGEST) > 0 ? LONGEST : twice;
   }
 
   /**

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.HttpResponse;
 import io.fabric8.kubernetes.client.http.WebSocket;
+import io.setkeeper.core.state.ExponentialBackoff;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.net.ConnectException;
 import java.net.HttpURLConnection;
 import java.net.http.HttpConnectTimeoutException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
@@ -39,8 +41,8 @@ import tools.jackson.databind.node.ObjectNode;
  * if the object is gone, and a repeated creation if the object exists with the requested content.
  */
 record RetryingHttpClient(HttpClient client, ApiOutage outage) implements HttpClient {
-  private static final long FIRST_PAUSE_MILLIS = 50;
-  private static final long LONGEST_PAUSE_MILLIS = 2000;
+  private static final ExponentialBackoff RETRY =
+      new ExponentialBackoff(Duration.ofMillis(50), Duration.ofSeconds(2));
 
   /** A node answers these, and it can be down for days. */
   private static final Pattern ANSWERED_BY_NODE =
@@ -85,7 +87,7 @@ record RetryingHttpClient(HttpClient client, ApiOutage outage) implements HttpCl
     Instant since = outage.now();
     boolean mayBeExecuted = false;
     CompletableFuture<HttpResponse<T>> attempt = first;
-    for (long pause = FIRST_PAUSE_MILLIS; ; pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS)) {
+    for (Duration pause = RETRY.first(); ; pause = RETRY.after(pause)) {
       try {
         HttpResponse<T> response = attempt.get();
         boolean isUncertain = response.code() >= HttpURLConnection.HTTP_INTERNAL_ERROR;
