@@ -206,9 +206,9 @@ final class EmbeddedCli {
   static final class Loader extends URLClassLoader {
     static {
       // A connection's thread may fail after its command, where a process would have exited.
-      // Awaitility would throw that in any test that is waiting. It asks on the failed thread,
-      // which has
-      // inherited the loader. A thread group would miss virtual threads.
+      // Awaitility would throw that in any test that is waiting. It tests this condition on the
+      // failed thread, which has inherited the loader, so the tests' own threads still fail a wait.
+      // A thread group would miss virtual threads.
       Awaitility.ignoreExceptionsByDefaultMatching(
           _ -> Thread.currentThread().getContextClassLoader() instanceof Loader);
     }

@@ -1,11 +1,11 @@
 package io.setkeeper.testkit;
 
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -13,33 +13,40 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated
 class EmbeddedCliTest {
   @Test
-  void aFailedThreadEndsAWaitUnlessItIsTheProgramsOwn() throws IOException {
-    try (var program = new EmbeddedCli.Loader(Path.of("none.jar").toUri().toURL())) {
-      awaitFailedThread(program);
+  void aFailedThreadOfTheCliFailsNoWait() throws IOException {
+    try (var cli = loadTheCli()) {
+      assertThatCode(() -> awaitFailedThread(cli)).doesNotThrowAnyException();
+    }
+  }
 
+  @Test
+  void aFailedThreadOfTheTestStillFailsAWait() throws IOException {
+    try (var _ = loadTheCli()) {
       assertThatThrownBy(() -> awaitFailedThread(getClass().getClassLoader())).hasMessage("closed");
     }
   }
 
+  private static EmbeddedCli.Loader loadTheCli() throws IOException {
+    return new EmbeddedCli.Loader(Path.of("none.jar").toUri().toURL());
+  }
+
   /** The wait has two polls, so that it sees a failure during the first one. */
-  private static void awaitFailedThread(ClassLoader inherited) {
-    AtomicBoolean hasFailed = new AtomicBoolean();
+  private static void awaitFailedThread(ClassLoader contextLoader) {
+    Thread failing =
+        Thread.ofVirtual()
+            .unstarted(
+                () -> {
+                  throw new IllegalStateException("closed");
+                });
+    failing.setContextClassLoader(contextLoader);
     await()
         .until(
             () -> {
-              if (hasFailed.getAndSet(true)) {
+              if (failing.getState() == Thread.State.TERMINATED) {
                 return true;
               }
-              Thread parent = Thread.currentThread();
-              ClassLoader own = parent.getContextClassLoader();
-              parent.setContextClassLoader(inherited);
-              Thread child =
-                  Thread.startVirtualThread(
-                      () -> {
-                        throw new IllegalStateException("closed");
-                      });
-              parent.setContextClassLoader(own);
-              child.join();
+              failing.start();
+              failing.join();
               return false;
             });
   }
