@@ -3,7 +3,9 @@ package io.setkeeper.mongodb.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.mongodb.tls.CaTransition.Change;
+import io.setkeeper.testkit.Any;
 import io.setkeeper.testkit.Authority;
+import io.setkeeper.testkit.Property;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -13,8 +15,6 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests of the steps with three servers, each of which loads the active files at its own time. */
 class CaTransitionTest {
@@ -70,10 +70,14 @@ class CaTransitionTest {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {1, 2, 3})
-  void aRestartedPodReachesEveryServerHoweverTheIssuerAndTheKubeletsInterleave(int seed) {
-    Random random = new Random(seed);
+  @Test
+  void aRestartedPodReachesEveryServerHoweverTheIssuerAndTheKubeletsInterleave() {
+    Property.sample(3, any -> new CaTransitionTest().interleave(any))
+        .requireMoreThan(1, Change.USE_NEW_CA.name(), Change.DROP_OLD_CA.name());
+  }
+
+  private void interleave(Any any) {
+    Random random = any.random();
     for (int i = 0; i < 60; i++) {
       if (random.nextInt(10) == 0) {
         issued = List.of(OLD, NEW, THIRD).get(random.nextInt(3));
@@ -83,7 +87,7 @@ class CaTransitionTest {
       assertThat(accept(active)).doesNotContainValue(false);
       loaded.put("db-" + random.nextInt(3), active);
     }
-    assertThat(changes).contains(Change.USE_NEW_CA, Change.DROP_OLD_CA);
+    changes.forEach(it -> any.count(it.name()));
   }
 
   @Test

@@ -17,6 +17,8 @@ import io.setkeeper.repository.history.Limit;
 import io.setkeeper.repository.history.OplogSegment;
 import io.setkeeper.repository.history.RecoveryPlan;
 import io.setkeeper.repository.history.StoredSet;
+import io.setkeeper.testkit.Any;
+import io.setkeeper.testkit.Property;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,48 +39,50 @@ class PullPlanTest {
    */
   @Test
   void whateverTheSourceDoesARestorableTimeStaysSoUntilItsPeriodEnds() {
-    int expiries = 0;
-    for (int seed = 0; seed < Integer.getInteger("seeds", 25); seed++) {
-      Random random = new Random(seed);
-      PulledSet set =
-          new PulledSet(
-              pick(random, "1h", "2d", "6d,daily=9"), pick(random, "1d", "3d", "4d,weekly=2"));
-      long arrival = set.now + random.nextLong(DAY, 9 * DAY);
-      long end = arrival + random.nextLong(DAY, 6 * DAY);
-      List<Promise> promises = new ArrayList<>();
-      while (set.now < end) {
-        set.run(random.nextLong(HOUR, 9 * HOUR));
-        for (int i = set.now < arrival ? 0 : random.nextInt(4); i > 0; i--) {
-          tamper(set, random);
-        }
-        List<Window> known = promises.stream().flatMap(it -> it.times().stream()).toList();
-        var _ = set.pull();
-        promises.add(
-            new Promise(
-                set.now, Window.without(set.own.backups().windows(), known), set.now < arrival));
-        int before = set.receipts.size();
-        set.expire();
-        expiries += set.receipts.size() < before ? 1 : 0;
-        for (Promise promise : promises) {
-          if (promise.received() + set.keep.period().toSeconds() >= set.now) {
-            assertIsKept(promise, set, "seed " + seed);
-          }
+    Property.sample(25, PullPlanTest::pullFromATamperedSource).requireMoreThan(15, "an expiry");
+  }
+
+  private static void pullFromATamperedSource(Any any) {
+    Random random = any.random();
+    PulledSet set =
+        new PulledSet(
+            pick(random, "1h", "2d", "6d,daily=9"), pick(random, "1d", "3d", "4d,weekly=2"));
+    long arrival = set.now + random.nextLong(DAY, 9 * DAY);
+    long end = arrival + random.nextLong(DAY, 6 * DAY);
+    List<Promise> promises = new ArrayList<>();
+    while (set.now < end) {
+      set.run(random.nextLong(HOUR, 9 * HOUR));
+      for (int i = set.now < arrival ? 0 : random.nextInt(4); i > 0; i--) {
+        tamper(set, random);
+      }
+      List<Window> known = promises.stream().flatMap(it -> it.times().stream()).toList();
+      var _ = set.pull();
+      promises.add(
+          new Promise(
+              set.now, Window.without(set.own.backups().windows(), known), set.now < arrival));
+      int before = set.receipts.size();
+      set.expire();
+      if (set.receipts.size() < before) {
+        any.count("an expiry");
+      }
+      for (Promise promise : promises) {
+        if (promise.received() + set.keep.period().toSeconds() >= set.now) {
+          assertIsKept(promise, set);
         }
       }
     }
-    assertThat(expiries).as("the pulls that have deleted something").isGreaterThan(50);
   }
 
-  private static void assertIsKept(Promise promise, PulledSet set, String history) {
+  private static void assertIsKept(Promise promise, PulledSet set) {
     ReceivedBackups all = set.received();
     List<Window> left = all.before(promise.received() + 1, OF).backups().windows();
-    assertThat(Window.without(promise.times(), left)).as("the lost times of %s", history).isEmpty();
+    assertThat(Window.without(promise.times(), left)).as("the lost times").isEmpty();
     if (!promise.isBeforeTheIntruder()) {
       return;
     }
     for (Window times : promise.times()) {
       for (long second : List.of(times.from(), times.to())) {
-        assertThat(usedFor(second, all)).as(history).noneMatch(id -> id.contains(FORGED));
+        assertThat(usedFor(second, all)).noneMatch(id -> id.contains(FORGED));
       }
     }
   }

@@ -13,6 +13,7 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.restore.Requests;
 import io.setkeeper.restore.common.RestoreTarget;
 import io.setkeeper.restore.inplace.InPlaceState.Side;
+import io.setkeeper.testkit.Property;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -68,9 +69,13 @@ class VolumeSwitchTest {
 
   /** With one seed, each run repeats the previous one up to its kill, so no write is skipped. */
   @ParameterizedTest
-  @CsvSource({"false,false,1", "true,true,2"})
+  @CsvSource({"false,false", "true,true"})
   void eitherDirectionSurvivesAKillAfterAnyWriteWithControllersInASeededOrder(
-      boolean isSharded, boolean isBack, int seed) {
+      boolean isSharded, boolean isBack) {
+    Property.sample(1, any -> killAfterEachWrite(isSharded, isBack, any.random().nextLong()));
+  }
+
+  private void killAfterEachWrite(boolean isSharded, boolean isBack, long seed) {
     boolean isKilled = true;
     for (int writes = isBack ? 1 : 2; isKilled; writes++) {
       cluster = new ModelCluster(isSharded);
@@ -90,18 +95,20 @@ class VolumeSwitchTest {
 
   @Test
   void repeatedReversalsWithSlowControllersAndArgoCdLoseNothing() {
-    for (int seed = 0; seed < Integer.getInteger("seeds", 30); seed++) {
-      Random random = new Random(seed * 7919L);
-      cluster = new ModelCluster(seed % 2 == 0);
-      List<String> data = cluster.stored();
-      interleave(random);
+    Property.sample(
+        30,
+        any -> {
+          Random random = any.random();
+          cluster = new ModelCluster(random.nextBoolean());
+          List<String> data = cluster.stored();
+          interleave(random);
 
-      for (int i = 0; i < 5; i++) {
-        run(i % 2 == 0 ? FORWARD : BACK, 2 + random.nextInt(70));
-      }
+          for (int i = 0; i < 5; i++) {
+            run(i % 2 == 0 ? FORWARD : BACK, 2 + random.nextInt(70));
+          }
 
-      assertSwitchesTo(random.nextBoolean() ? Side.RESTORED : Side.PREVIOUS, data);
-    }
+          assertSwitchesTo(random.nextBoolean() ? Side.RESTORED : Side.PREVIOUS, data);
+        });
   }
 
   @Test
