@@ -55,7 +55,7 @@ def test_file(name):
     return f'{next(it for it in MODULES if it.endswith(package))}/src/test/java/io/setkeeper/{name}.java'
 
 
-class ChangedTest(unittest.TestCase):
+class Repository(unittest.TestCase):
     def setUp(self):
         outside = Path(self.enterContext(tempfile.TemporaryDirectory()))
         self.root, self.log = outside / 'checkout', outside / 'calls'
@@ -119,6 +119,13 @@ class ChangedTest(unittest.TestCase):
         self.git('add', '--all')
         self.git('commit', '--message=Change')
 
+    def assert_refused(self, arguments, remedy, program='.ci/changed'):
+        run = self.execute(program, *arguments)
+        self.assertEqual((run.returncode, run.stdout, run.stderr.count('\n')), (2, '', 1), run.stderr)
+        self.assertIn(remedy, run.stderr)
+
+
+class ChangedTest(Repository):
     def dry_run(self, *arguments):
         return self.ok('.ci/changed', '--dry-run', *arguments)
 
@@ -135,11 +142,6 @@ class ChangedTest(unittest.TestCase):
     def update_times(self):
         self.write('target/times.tsv', re.sub(r'(?m)^(\d+) (\w+) ', r'\1\t\2\t', TIMES.lstrip()))
         self.ok('.ci/changed', '--update-times')
-
-    def assert_refused(self, arguments, remedy):
-        run = self.execute('.ci/changed', *arguments)
-        self.assertEqual((run.returncode, run.stdout, run.stderr.count('\n')), (2, '', 1), run.stderr)
-        self.assertIn(remedy, run.stderr)
 
     def test_an_untracked_class_selects_its_dependents_its_own_tests_and_its_areas(self):
         self.write(BACKUP, 'class Backup {}')
@@ -247,11 +249,11 @@ class ChangedTest(unittest.TestCase):
                               [it for it in self.calls('.ci/run') if not it.startswith(('micromamba', 'mvn -B package', 'play commands'))])
 
     def test_a_changed_test_outside_the_complete_run_runs_where_it_can(self):
-        self.java('e2e/OtherIT', a='sandbox', b='long cluster', c='long cluster sharding')
+        self.java('e2e/OtherIT', a='sandbox', b='long cluster', c='long cluster sharding', d='long cluster update')
         self.java('cli/ReleaseIT', 'packages', works='')
         self.assertEqual([it.removesuffix(' -Dit.test=io/setkeeper/e2e/OtherIT') for it in self.calls('.ci/changed') if it.startswith(('e2e', 'play'))],
-                         ['e2e --sandbox --tags long | sandbox', 'e2e --tags long & cluster & !sharding',
-                          'e2e --tags sharding --releases 8.0,8.3', 'play packages'])
+                         ['e2e --sandbox --tags long | sandbox', 'e2e --tags long & cluster & !sharding & !update',
+                          'e2e --tags sharding --releases 8.0,8.3', 'e2e --releases 8.0 --tags update', 'play packages'])
 
     def test_each_failure_fails_the_run(self):
         self.edit(RULE, '{}', '{ int a; }')

@@ -10,12 +10,6 @@ has() { [ -n "${selected[$1]+yes}" ]; }
 # run_tests STAGE COMMAND...: runs the command with the selected tests of a stage, if there are any.
 run_tests() { ! has "$1" || stage "${@:2}" -Dit.test="${selected[$1]}"; }
 
-# The long tests of a sandbox's backups need the current restic.
-with_current_restic() {
-  local restic
-  restic=$(.ci/tools --restic) && PATH=$restic:$PATH "$@"
-}
-
 check_and_simulate() {
   local modules
   IFS=, read -ra modules <<<"${selected[check]}"
@@ -45,8 +39,9 @@ has everything || finish checks
 # The tests of changed classes that .ci/run leaves out, with the options of .ci/full.
 run_tests long with_current_restic .ci/play long
 run_tests sandbox .ci/e2e --sandbox --tags 'long | sandbox'
-run_tests long-cluster .ci/e2e --tags 'long & cluster & !sharding'
+run_tests long-cluster .ci/e2e --tags 'long & cluster & !sharding & !update'
 run_tests sharding .ci/e2e --tags sharding --releases 8.0,8.3
+run_tests update .ci/e2e --releases 8.0 --tags update
 ! has packages || stage packages
 
 print_times

@@ -15,7 +15,7 @@ TAG = re.compile(r'@Tag\("(\w+)"\)')
 TEST_SETTING = re.compile(r'<!--.*?-->|<(forkCount|testJar\.skip)>.*?</\1>'
                           r'|<dependency>(?:(?!</dependency>).)*<scope>test</scope>.*?</dependency>', re.DOTALL)
 
-Test = collections.namedtuple('Test', 'file method stage')
+Test = collections.namedtuple('Test', 'file method stage tags')
 
 
 class Mistake(Exception):
@@ -78,7 +78,7 @@ def code(path, text):
 
 def stage(module, tags):
     """The stage of .ci/changed that runs a test with these tags."""
-    for tag in 'smoke', 'commands', 'packages':
+    for tag in 'smoke', 'commands', 'packages', 'update':
         if tag in tags:
             return tag
     if module != 'tests/e2e':
@@ -121,8 +121,9 @@ class Checkout:
 
     def methods(self, file):
         head, body = re.split(r'(?m)^(?:\w+ )*class ', self.sources[file], maxsplit=1)
-        return [Test(file, name, stage(self.module(file), TAG.findall(head + annotations)))
-                for annotations, name in METHOD.findall(body) if re.search(r'@\w*Test(Factory)?\b', annotations)]
+        tagged = [(name, frozenset(TAG.findall(head + annotations)))
+                  for annotations, name in METHOD.findall(body) if re.search(r'@\w*Test(Factory)?\b', annotations)]
+        return [Test(file, name, stage(self.module(file), tags), tags) for name, tags in tagged]
 
     def module(self, path):
         return next((module for module in self.modules if is_below(path, module)), None)

@@ -36,7 +36,8 @@ jobs:
       matrix:
         command: ${{ fromJSON(inputs.commands || needs.list.outputs.commands) }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 240
+    # .ci/run is the longest by default. .ci/changed may add long tests to it.
+    timeout-minutes: ${{ inputs.commands && 240 || 150 }}
     permissions:
       contents: read
     # The scripts need Debian 12 and root. The test cluster also needs cgroups, loop devices, and a file system that is no overlay.
@@ -56,7 +57,8 @@ jobs:
         git config --system --add safe.directory "$GITHUB_WORKSPACE"
     - uses: actions/checkout@v5
       with:
-        fetch-depth: 2
+        # The part `update` builds an older commit.
+        fetch-depth: 0
         persist-credentials: false
     - uses: actions/setup-java@v5
       with:
