@@ -136,8 +136,7 @@ final class Owner {
         editing(rotate),
         then(
             () -> {
-              recording.reconnect(
-                  TestSet.patiently("the connection Secret").until(shop::login, Objects::nonNull));
+              recording.reconnect(shop.login());
               recording.awaitWrites();
               recording.awaitWritesAfter(Instant.now().plus(CLIENTS_ARE_REMEMBERED).toEpochMilli());
             }),

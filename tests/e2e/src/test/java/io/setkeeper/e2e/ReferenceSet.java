@@ -69,9 +69,13 @@ record ReferenceSet(TestSet members) {
         });
   }
 
-  /** What the application's connection Secret has now. */
+  /** Waits until the application's connection Secret is filled, and returns what it has. */
   Login login() {
-    return new Login(secret("shop-app-connection", "uri"), secret("shop-app-connection", "ca.crt"));
+    String name = "shop-app-connection";
+    return TestSet.patiently("the connection Secret")
+        .until(
+            () -> new Login(secret(name, "uri"), secret(name, "ca.crt")),
+            it -> !it.uri().isEmpty());
   }
 
   /** An entry of a Secret; empty if the Secret lacks it. */
