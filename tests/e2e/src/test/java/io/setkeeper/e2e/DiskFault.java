@@ -13,11 +13,11 @@ final class DiskFault implements AutoCloseable {
   /** The StorageClass that gives each volume its own device. */
   static final String STORAGE_CLASS = "sized";
 
-  private final String script;
+  private final TestSet set;
 
   private DiskFault(TestSet set, String kind, List<String> pods) {
-    script = set.target().node().orElseThrow().script().toString();
-    List<String> command = new ArrayList<>(List.of(script, "disk", kind));
+    this.set = set;
+    List<String> command = new ArrayList<>(List.of(script(set), "disk", kind));
     pods.forEach(pod -> command.add(set.namespace() + "/" + pod));
     Run.ok(command);
   }
@@ -32,8 +32,17 @@ final class DiskFault implements AutoCloseable {
     return new DiskFault(set, "slow", pods);
   }
 
+  /** Ends the faults of all disks. */
+  static void heal(TestSet set) {
+    Run.ok(List.of(script(set), "disk", "heal"));
+  }
+
+  private static String script(TestSet set) {
+    return set.target().node().orElseThrow().script().toString();
+  }
+
   @Override
   public void close() {
-    Run.ok(List.of(script, "disk", "heal"));
+    heal(set);
   }
 }

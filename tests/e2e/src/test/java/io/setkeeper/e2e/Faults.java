@@ -6,9 +6,12 @@ import io.setkeeper.e2e.history.Schedule.Incident;
 import io.setkeeper.fixture.Node;
 import io.setkeeper.fixture.Signals;
 import io.setkeeper.fixture.TestSet;
+import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 
 /**
@@ -27,7 +30,7 @@ record Faults(Nodes nodes, TestSet set, Bucket bucket, Recording recording) {
     Thread.sleep(incident.start());
     // Another fault or an operation may have stopped the API server, or all pods.
     List<Pod> running =
-        TestSet.patiently("a running pod").until(this::running, it -> !it.isEmpty());
+        TestSet.patiently("a running pod").pollDelay(Duration.ZERO).until(this::running, it -> !it.isEmpty());
     Pod victim = victim(incident, running);
     String what = incident.kind() + target(incident.kind(), victim);
     Optional<Runnable> repair = begin(incident.kind(), victim);
@@ -83,9 +86,11 @@ record Faults(Nodes nodes, TestSet set, Bucket bucket, Recording recording) {
         TestSet.patiently("the deletion").untilAsserted(() -> set.delete(name(victim)));
         yield Optional.of(() -> {});
       }
-      case STALLED_DISK -> Optional.of(DiskFault.stall(set, List.of(name(victim)))::close);
-      case SLOW_DISK -> Optional.of(DiskFault.slow(set, List.of(name(victim)))::close);
+      case STALLED_DISK -> disk(() -> DiskFault.stall(set, List.of(name(victim))));
+      case SLOW_DISK -> disk(() -> DiskFault.slow(set, List.of(name(victim))));
       case NODE_OFF -> {
+        // A process that waits for a stalled disk would survive.
+        DiskFault.heal(set);
         nodes.switchOff(nodes.nodeOf(victim));
         yield Optional.of(() -> nodes.switchOn(nodes.nodeOf(victim)));
       }
@@ -111,6 +116,16 @@ record Faults(Nodes nodes, TestSet set, Bucket bucket, Recording recording) {
     return ContainerProcess.find(pod, container)
         .filter(it -> Signals.sendIfAlive(signal, it.pid()).exitCode() == 0)
         .map(it -> () -> Signals.sendIfAlive("CONT", it.pid()));
+  }
+
+  /** The volume can't be found while an operation replaces the pod, or without the API server. */
+  private static Optional<Runnable> disk(Callable<DiskFault> fault) {
+    return Optional.of(
+        TestSet.patiently("the disk's fault")
+                .pollDelay(Duration.ZERO)
+                .ignoreException(AssertionError.class)
+                .until(fault, Objects::nonNull)
+            ::close);
   }
 
   private Optional<Runnable> cut(Pod pod, Nodes.Cut cut) {
