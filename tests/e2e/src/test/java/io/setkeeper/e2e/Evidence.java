@@ -90,11 +90,15 @@ final class Evidence implements AutoCloseable {
     }
   }
 
-  /** The namespaces of restores begin with that of the set. */
+  /** The namespace of a restore begins with the name of the set. */
   private void linkLogs() {
     Stream.concat(Stream.of(state.resolve("var")), children(state.resolve("var/lib/workers")))
         .flatMap(node -> children(node.resolve("log/pods")))
-        .filter(pod -> pod.getFileName().toString().startsWith(set.namespace()))
+        .filter(
+            pod ->
+                pod.getFileName()
+                    .toString()
+                    .matches("(%s_|%s-).*".formatted(set.namespace(), set.name())))
         .flatMap(Evidence::children)
         .flatMap(Evidence::children)
         .filter(log -> log.toString().endsWith(".log"))

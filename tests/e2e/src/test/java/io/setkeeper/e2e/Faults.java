@@ -30,7 +30,9 @@ record Faults(Nodes nodes, TestSet set, Bucket bucket, Recording recording) {
     Thread.sleep(incident.start());
     // Another fault or an operation may have stopped the API server, or all pods.
     List<Pod> running =
-        TestSet.patiently("a running pod").pollDelay(Duration.ZERO).until(this::running, it -> !it.isEmpty());
+        TestSet.patiently("a running pod")
+            .pollDelay(Duration.ZERO)
+            .until(this::running, it -> !it.isEmpty());
     Pod victim = victim(incident, running);
     String what = incident.kind() + target(incident.kind(), victim);
     Optional<Runnable> repair = begin(incident.kind(), victim);

@@ -3,9 +3,9 @@ package io.setkeeper.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.e2e.history.Anomaly;
+import io.setkeeper.e2e.history.Binding;
 import io.setkeeper.e2e.history.Checker;
 import io.setkeeper.e2e.history.Event.Write;
-import io.setkeeper.e2e.history.Login;
 import io.setkeeper.e2e.history.Schedule;
 import io.setkeeper.e2e.history.Shape;
 import io.setkeeper.fixture.Backups;
@@ -62,7 +62,7 @@ class HistoryIT {
           () -> {
             install(schedule.shape(), terminal, bucket);
             try (Recording recording =
-                new Recording(node, shop.login(), "majority", seed, evidence.journal())) {
+                new Recording(node, shop.binding(), "majority", seed, evidence.journal())) {
               Faults faults = new Faults(nodes, members, bucket, recording);
               assertThat(new RandomRun(schedule, shop, terminal, faults, evidence).play(length))
                   .as("the broken promises")
@@ -98,8 +98,8 @@ class HistoryIT {
         Evidence evidence = new Evidence(set, "w-1")) {
       set.awaitConverged();
       assertThat(set.pods().stream().map(nodes::nodeOf)).doesNotHaveDuplicates();
-      Login login = new Login(Route.inside(set).uri(), "");
-      try (Recording recording = new Recording(node, login, "1", seed, evidence.journal())) {
+      Binding binding = new Binding(Route.inside(set).uri(), "");
+      try (Recording recording = new Recording(node, binding, "1", seed, evidence.journal())) {
         evidence.collectFor("with w: 1", () -> loseWrites(nodes, set, recording));
       }
     }

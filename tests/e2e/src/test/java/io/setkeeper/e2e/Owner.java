@@ -136,7 +136,7 @@ final class Owner {
         editing(rotate),
         then(
             () -> {
-              recording.reconnect(shop.login());
+              recording.reconnect(shop.binding());
               recording.awaitWrites();
               recording.awaitWritesAfter(Instant.now().plus(CLIENTS_ARE_REMEMBERED).toEpochMilli());
             }),
@@ -156,7 +156,7 @@ final class Owner {
         new Step.Action(
             said -> {
               String namespace =
-                  said.replaceFirst("(?s).*(%s-\\d{8}-\\d{6}).*".formatted(set.namespace()), "$1");
+                  said.replaceFirst("(?s).*(%s-\\d{8}-\\d{6}).*".formatted(set.name()), "$1");
               TestSet found = TestSet.existing(set.target(), namespace, set.name());
               try (TestSet restored = ReferenceSet.of(found).members()) {
                 record(second.getAsLong(), "in a restored set", read(restored, "lists"));

@@ -63,7 +63,8 @@ final class RandomRun {
   private int rounds;
   private int stalls;
 
-  RandomRun(Schedule schedule, ReferenceSet shop, Terminal terminal, Faults faults, Evidence evidence) {
+  RandomRun(
+      Schedule schedule, ReferenceSet shop, Terminal terminal, Faults faults, Evidence evidence) {
     this.schedule = schedule;
     this.shop = shop;
     this.terminal = terminal;

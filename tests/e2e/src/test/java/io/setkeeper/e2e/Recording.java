@@ -3,9 +3,9 @@ package io.setkeeper.e2e;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.e2e.history.Binding;
 import io.setkeeper.e2e.history.Event;
 import io.setkeeper.e2e.history.History;
-import io.setkeeper.e2e.history.Login;
 import io.setkeeper.e2e.history.Workload;
 import io.setkeeper.fixture.Node;
 import io.setkeeper.fixture.TestSet;
@@ -41,7 +41,7 @@ final class Recording implements AutoCloseable {
    *
    * @param w their write concern: {@code majority} or a number
    */
-  Recording(Node node, Login login, String w, long seed, Journal journal) throws IOException {
+  Recording(Node node, Binding binding, String w, long seed, Journal journal) throws IOException {
     this.journal = journal;
     Path directory = Files.createDirectories(journal.directory());
     file = new PrintWriter(Files.newBufferedWriter(directory.resolve("history.jsonl")), true);
@@ -50,7 +50,7 @@ final class Recording implements AutoCloseable {
             .redirectError(directory.resolve("clients.log").toFile())
             .start();
     input = new PrintWriter(clients.outputWriter(UTF_8), true);
-    input.println(login.json());
+    input.println(binding.json());
     reader = Thread.ofPlatform().daemon().start(this::read);
   }
 
@@ -95,8 +95,8 @@ final class Recording implements AutoCloseable {
   }
 
   /** Makes the clients connect again, as after a restart of the application. */
-  void reconnect(Login login) {
-    input.println(login.json());
+  void reconnect(Binding binding) {
+    input.println(binding.json());
   }
 
   /** Makes the consumer of the change stream discard its resume token. */

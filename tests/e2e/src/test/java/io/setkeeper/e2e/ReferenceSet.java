@@ -9,7 +9,7 @@ import com.mongodb.client.MongoDatabase;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.utils.Serialization;
-import io.setkeeper.e2e.history.Login;
+import io.setkeeper.e2e.history.Binding;
 import io.setkeeper.fixture.Backups;
 import io.setkeeper.fixture.Containers;
 import io.setkeeper.fixture.Mongods;
@@ -55,7 +55,7 @@ record ReferenceSet(TestSet members) {
         tls ->
             tls.enabled(true)
                 .invalidHostNameAllowed(true)
-                .context(Login.trusting(secret("shop-tls", "ca.crt"))));
+                .context(Binding.trusting(secret("shop-tls", "ca.crt"))));
   }
 
   /** Connections of another user, which the caller closes. */
@@ -70,11 +70,11 @@ record ReferenceSet(TestSet members) {
   }
 
   /** Waits until the application's connection Secret is filled, and returns what it has. */
-  Login login() {
+  Binding binding() {
     String name = "shop-app-connection";
     return TestSet.patiently("the connection Secret")
         .until(
-            () -> new Login(secret(name, "uri"), secret(name, "ca.crt")),
+            () -> new Binding(secret(name, "uri"), secret(name, "ca.crt")),
             it -> !it.uri().isEmpty());
   }
 

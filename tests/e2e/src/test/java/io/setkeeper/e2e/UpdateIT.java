@@ -77,7 +77,7 @@ class UpdateIT {
                 .install(target.withSidecar(older.sidecarImage()));
             oldCli.type(MANUAL.command("setkeeper status"));
             try (Recording started =
-                new Recording(node, shop.login(), "majority", 1, evidence.journal())) {
+                new Recording(node, shop.binding(), "majority", 1, evidence.journal())) {
               recording = started;
               faults = new Faults(nodes, set, bucket, recording);
               updateAndRollBack();

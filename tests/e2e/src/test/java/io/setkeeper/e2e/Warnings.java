@@ -55,7 +55,8 @@ record Warnings(TestSet set, Shape shape, JsonNode status) {
         .valueStream()
         .filter(it -> !stopsWrites(it.path("name").asString()))
         .forEach(it -> found.put("single point of failure", it.toString()));
-    long voters = status.path("members").valueStream().filter(it -> it.path("votes").asInt() > 0).count();
+    long voters =
+        status.path("members").valueStream().filter(it -> it.path("votes").asInt() > 0).count();
     int expected = shape.voters(status.path("members").size());
     if (voters != expected) {
       found.put("voters", "%d members vote instead of %d".formatted(voters, expected));

@@ -49,14 +49,14 @@ public final class Client implements AutoCloseable {
   private final MongoCollection<Document> lists;
   private final WriteConcern concern;
 
-  Client(Login login, WriteConcern concern) {
+  Client(Binding binding, WriteConcern concern) {
     this.concern = concern;
-    this.driver = connect(login, member);
+    this.driver = connect(binding, member);
     this.lists = driver.getDatabase("shop").getCollection("lists").withWriteConcern(concern);
   }
 
   /** A dead machine closes no socket. Without short time-outs, a client would miss the failover. */
-  private static MongoClient connect(Login login, AtomicReference<String> member) {
+  private static MongoClient connect(Binding binding, AtomicReference<String> member) {
     CommandListener listener =
         new CommandListener() {
           @Override
@@ -66,7 +66,7 @@ public final class Client implements AutoCloseable {
           }
         };
     return MongoClients.create(
-        login
+        binding
             .settings()
             .retryWrites(true)
             .addCommandListener(listener)

@@ -29,8 +29,8 @@ import org.awaitility.core.ConditionFactory;
  * The program of the clients. They write, read and follow a change stream until the standard input
  * ends. Then it reads all lists. It prints a line for each {@link Event}.
  *
- * <p>Each line of input is {@link #NEW_STREAM}, or a {@link Login} with which all clients connect
- * again. The first line is a login.
+ * <p>Each line of input is {@link #NEW_STREAM}, or a {@link Binding} with which all clients connect
+ * again. The first line is a binding.
  *
  * <p>Writers and readers are different clients, so that a read that waits for a majority does not
  * keep a writer with {@code w: 1} from writing.
@@ -54,10 +54,10 @@ public final class Workload {
   private final long start = System.nanoTime();
   private final AtomicLong numbers = new AtomicLong();
   private final CountDownLatch stop = new CountDownLatch(1);
-  private volatile Login login;
+  private volatile Binding binding;
 
-  private Workload(Login login, WriteConcern concern) {
-    this.login = login;
+  private Workload(Binding binding, WriteConcern concern) {
+    this.binding = binding;
     this.concern = concern;
   }
 
@@ -89,13 +89,13 @@ public final class Workload {
             ? WriteConcern.MAJORITY
             : new WriteConcern(Integer.parseInt(args[0]));
     try (BufferedReader input = new BufferedReader(new InputStreamReader(System.in, UTF_8))) {
-      new Workload(Login.parse(Objects.requireNonNull(input.readLine())), concern)
+      new Workload(Binding.parse(Objects.requireNonNull(input.readLine())), concern)
           .run(input, new Random(Long.parseLong(args[1])));
     }
   }
 
   private void run(BufferedReader input, Random seeds) throws IOException, InterruptedException {
-    try (Client client = new Client(login, concern)) {
+    try (Client client = new Client(binding, concern)) {
       persistently().untilAsserted(client::awaitMajority);
     }
     Follower follower = new Follower(Workload::print);
@@ -111,7 +111,7 @@ public final class Workload {
       if (line.equals(NEW_STREAM)) {
         follower.discardToken();
       } else {
-        login = Login.parse(line);
+        binding = Binding.parse(line);
       }
     }
     stop.countDown();
@@ -119,7 +119,7 @@ public final class Workload {
       client.join();
     }
     follower.stopAtTheNextBarrier();
-    try (Client client = new Client(login, concern)) {
+    try (Client client = new Client(binding, concern)) {
       Event end = persistently().until(client::readAll, Objects::nonNull);
       // If the stream does not get there, the checker reports what it has missed.
       var _ = following.join(Duration.ofMinutes(1));
@@ -133,11 +133,11 @@ public final class Workload {
 
   private void repeat(Consumer<Client> step, BooleanSupplier isDone) {
     while (!isDone.getAsBoolean()) {
-      Login used = login;
+      Binding used = binding;
       try (Client client = new Client(used, concern)) {
         do {
           step.accept(client);
-        } while (used.equals(login) && !isDone.getAsBoolean());
+        } while (used.equals(binding) && !isDone.getAsBoolean());
       }
     }
   }

@@ -19,14 +19,14 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * @param ca the CA's certificates; empty without TLS
  */
-public record Login(String uri, String ca) {
+public record Binding(String uri, String ca) {
   /** Returns it as one line. */
   public String json() {
     return JsonMapper.shared().writeValueAsString(this);
   }
 
-  static Login parse(String json) {
-    return JsonMapper.shared().readValue(json, Login.class);
+  static Binding parse(String json) {
+    return JsonMapper.shared().readValue(json, Binding.class);
   }
 
   MongoClientSettings.Builder settings() {
