@@ -36,6 +36,10 @@ record Audit(Path log, long from, String namespace) {
     return new Audit(log, log.toFile().length(), namespace);
   }
 
+  Audit fromNow() {
+    return new Audit(log, log.toFile().length(), namespace);
+  }
+
   /** Returns the permissions in the Roles among some objects. */
   static Set<String> given(List<HasMetadata> objects) {
     Set<String> given = new TreeSet<>();

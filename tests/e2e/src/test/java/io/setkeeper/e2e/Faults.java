@@ -2,16 +2,16 @@ package io.setkeeper.e2e;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.setkeeper.e2e.history.FaultKind;
+import io.setkeeper.e2e.history.Promises.Outage;
 import io.setkeeper.e2e.history.Schedule.Incident;
 import io.setkeeper.fixture.Node;
 import io.setkeeper.fixture.Signals;
 import io.setkeeper.fixture.TestSet;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -21,40 +21,48 @@ import java.util.stream.Collectors;
 record Faults(Nodes nodes, TestSet set, Bucket bucket, Recording recording) {
   private static final String API_SERVER = "kube-apiserver";
 
-  /**
-   * Plays a fault from its start to its repair.
-   *
-   * @return the members that it has taken down
-   */
-  Set<String> play(Incident incident) throws InterruptedException {
+  /** A fault that is in effect. */
+  private record Begun(Pod victim, Set<String> victims, boolean hitsPrimary, Runnable repair) {}
+
+  /** Plays a fault from its start to its repair. */
+  Outage play(Incident incident) throws InterruptedException {
     Thread.sleep(incident.start());
-    // Another fault or an operation may have stopped the API server, or all pods.
-    List<Pod> running =
-        TestSet.patiently("a running pod")
+    // An operation or another fault may have stopped the victim, or the API server.
+    Begun begun =
+        TestSet.patiently("a victim of " + incident.kind())
             .pollDelay(Duration.ZERO)
-            .until(this::running, it -> !it.isEmpty());
-    Pod victim = victim(incident, running);
-    String what = incident.kind() + target(incident.kind(), victim);
-    Optional<Runnable> repair = begin(incident.kind(), victim);
-    if (repair.isEmpty()) {
-      return Set.of();
-    }
+            .until(() -> tryToBegin(incident), Optional::isPresent)
+            .orElseThrow();
+    String what = incident.kind() + target(incident.kind(), begun.victim());
+    long from = recording.fault("%s; the primary was %s".formatted(what, recording.primary()));
     try {
-      var _ = recording.fault("%s; the primary was %s".formatted(what, recording.primary()));
       Thread.sleep(incident.length());
     } finally {
-      repair.get().run();
+      begun.repair().run();
     }
     recording.repair(what);
-    return switch (incident.kind().reach()) {
-      case NO_MEMBER -> Set.of();
-      case MEMBER -> Set.of(name(victim));
-      case NODE ->
-          running.stream()
-              .filter(it -> nodes.nodeOf(it).equals(nodes.nodeOf(victim)))
-              .map(Faults::name)
-              .collect(Collectors.toSet());
-    };
+    return new Outage(
+        incident.kind(), begun.victims(), begun.hitsPrimary(), from, System.currentTimeMillis());
+  }
+
+  private Optional<Begun> tryToBegin(Incident incident) {
+    List<Pod> running = running();
+    if (running.isEmpty()) {
+      return Optional.empty();
+    }
+    Pod victim = victim(incident, running);
+    boolean hitsPrimary = name(victim).equals(recording.primary());
+    Set<String> victims =
+        switch (incident.kind().reach()) {
+          case NO_MEMBER -> Set.of();
+          case MEMBER -> Set.of(name(victim));
+          case NODE ->
+              running.stream()
+                  .filter(it -> nodes.nodeOf(it).equals(nodes.nodeOf(victim)))
+                  .map(Faults::name)
+                  .collect(Collectors.toSet());
+        };
+    return begin(incident.kind(), victim).map(it -> new Begun(victim, victims, hitsPrimary, it));
   }
 
   private List<Pod> running() {
@@ -77,7 +85,7 @@ record Faults(Nodes nodes, TestSet set, Bucket bucket, Recording recording) {
         : " at %s on %s".formatted(name(victim), nodes.nodeOf(victim));
   }
 
-  /** Returns the repair, or empty if the fault's process does not run. */
+  /** Returns the repair, or empty if the victim lacks the process or the volume now. */
   private Optional<Runnable> begin(FaultKind kind, Pod victim) {
     return switch (kind) {
       case KILLED_MONGOD -> signal(victim, "mongo", "KILL");
@@ -85,7 +93,7 @@ record Faults(Nodes nodes, TestSet set, Bucket bucket, Recording recording) {
       case KILLED_SIDECAR -> signal(victim, "setkeeper", "KILL");
       case KILLED_BACKUP_PROCESS -> signal(victim, "backup", "KILL");
       case DELETED_POD -> {
-        TestSet.patiently("the deletion").untilAsserted(() -> set.delete(name(victim)));
+        set.delete(name(victim));
         yield Optional.of(() -> {});
       }
       case STALLED_DISK -> disk(() -> DiskFault.stall(set, List.of(name(victim))));
@@ -120,14 +128,13 @@ record Faults(Nodes nodes, TestSet set, Bucket bucket, Recording recording) {
         .map(it -> () -> Signals.sendIfAlive("CONT", it.pid()));
   }
 
-  /** The volume can't be found while an operation replaces the pod, or without the API server. */
-  private static Optional<Runnable> disk(Callable<DiskFault> fault) {
-    return Optional.of(
-        TestSet.patiently("the disk's fault")
-                .pollDelay(Duration.ZERO)
-                .ignoreException(AssertionError.class)
-                .until(fault, Objects::nonNull)
-            ::close);
+  private Optional<Runnable> disk(Supplier<DiskFault> fault) {
+    try {
+      return Optional.of(fault.get()::close);
+    } catch (AssertionError hasNoVolume) {
+      recording.journal().note(hasNoVolume.toString());
+      return Optional.empty();
+    }
   }
 
   private Optional<Runnable> cut(Pod pod, Nodes.Cut cut) {

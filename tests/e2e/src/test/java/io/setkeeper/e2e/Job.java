@@ -2,23 +2,26 @@ package io.setkeeper.e2e;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.setkeeper.e2e.history.Operation;
+import io.setkeeper.e2e.history.Promises.Activity;
+import io.setkeeper.e2e.history.Schedule.Kill;
 import io.setkeeper.testkit.Background;
 import io.setkeeper.testkit.Run;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,10 +29,14 @@ import org.jspecify.annotations.Nullable;
  * after a failure. They impersonate a user of their own, so the audit log shows what they changed.
  */
 final class Job {
-  /** A command that takes longer hangs. Each wait of a command has a much shorter timeout. */
-  private static final Duration LONGEST_COMMAND = Duration.ofMinutes(15);
-
   private static final int REFUSED = 2;
+  private static final int KILLED = 128 + 9;
+
+  /** The exit code of a refusal is also that of a usage error and of a bug, which say this. */
+  private static final Pattern NO_REFUSAL = Pattern.compile("--help|error\\.log");
+
+  /** What a command says before it restarts a member that majority writes need. */
+  private static final String ANNOUNCEMENT = "so majority writes wait while";
 
   /** A part of an operation. */
   sealed interface Step {
@@ -43,13 +50,20 @@ final class Job {
   private final String name;
   private final Terminal terminal;
   private final Recording recording;
-  private final Audit audit;
   private final Deque<Step> steps;
   private final StringBuilder output = new StringBuilder();
   private @Nullable String line;
   private String lastOutput = "";
   private int exitCode;
   private int linesUntilKill;
+  private long began;
+  private long ended;
+
+  /** The requests of all its commands. */
+  private final Audit audit;
+
+  /** Those that a refusal must not have made. A killed command may have done all of its work. */
+  private Audit sinceKill;
 
   /**
    * @param name a name that no other job of the cluster has
@@ -61,6 +75,7 @@ final class Job {
     this.recording = recording;
     var target = shop.members().target();
     audit = Audit.begin(target.node().orElseThrow(), shop.members().namespace());
+    sinceKill = audit;
     Path kubeconfig =
         Files.writeString(
             terminal.shell().directory().resolve(name + ".kubeconfig"),
@@ -71,14 +86,12 @@ final class Job {
     this.terminal = terminal.with(Map.of("KUBECONFIG", kubeconfig.toString()));
   }
 
-  /**
-   * Continues until a command fails.
-   *
-   * @param killedAfterLines the lines of output after which the running command is killed
-   */
-  void advance(OptionalInt killedAfterLines) throws IOException, InterruptedException {
-    linesUntilKill = killedAfterLines.orElse(-1);
+  /** Continues until a command fails or is killed. */
+  void advance(Optional<Kill> kill) throws IOException, InterruptedException {
+    List<Step> commands = steps.stream().filter(Step.Command.class::isInstance).toList();
+    Optional<Step> doomed = kill.map(it -> it.hitsLast() ? commands.getLast() : commands.getFirst());
     while (!steps.isEmpty()) {
+      linesUntilKill = doomed.equals(Optional.of(steps.getFirst())) ? kill.orElseThrow().afterLines() : -1;
       switch (steps.getFirst()) {
         case Step.Action it -> it.action().accept(output());
         case Step.Command it -> {
@@ -96,6 +109,7 @@ final class Job {
 
   private void type(String command) throws IOException, InterruptedException {
     recording.journal().note("%s$ %s".formatted(name, command));
+    began = began == 0 ? System.currentTimeMillis() : began;
     int before = output.length();
     if (command.startsWith("setkeeper ")) {
       exitCode = follow(terminal.command(command).builder().redirectErrorStream(true).start());
@@ -104,13 +118,14 @@ final class Job {
       run.all().lines().forEach(this::print);
       exitCode = run.exitCode();
     }
+    ended = System.currentTimeMillis();
     lastOutput = output.substring(before);
     recording.journal().note("%s: exit code %d".formatted(name, exitCode));
   }
 
   private int follow(Process process) throws IOException, InterruptedException {
     CompletableFuture<Process> end =
-        process.onExit().orTimeout(LONGEST_COMMAND.toSeconds(), TimeUnit.SECONDS);
+        process.onExit().orTimeout(Run.LONG.toSeconds(), TimeUnit.SECONDS);
     var _ = end.whenComplete((_, _) -> Background.kill(process));
     process.getOutputStream().close();
     try (BufferedReader lines = process.inputReader(UTF_8)) {
@@ -123,6 +138,9 @@ final class Job {
       }
     }
     int code = process.waitFor();
+    if (code == KILLED) {
+      sinceKill = audit.fromNow();
+    }
     if (end.isCompletedExceptionally()) {
       throw new AssertionError("%s hangs: %s".formatted(name, line));
     }
@@ -138,9 +156,29 @@ final class Job {
     return steps.isEmpty();
   }
 
-  /** Whether the last command was refused, and no command of this job has changed an object. */
+  /** Whether the last command was refused, and no object was changed since the start or a kill. */
   boolean isRefused() throws IOException {
-    return exitCode == REFUSED && changes().isEmpty();
+    return exitCode == REFUSED
+        && !NO_REFUSAL.matcher(lastOutput).find()
+        && sinceKill.changesOf(name).isEmpty();
+  }
+
+  boolean wasKilled() {
+    return !sinceKill.equals(audit);
+  }
+
+  /**
+   * Returns what it has done to the set; empty if it has changed nothing. The requests of kubectl
+   * are not its own.
+   *
+   * @param healthy when the set was healthy again. Only kubectl and {@code scale} end before that
+   */
+  Optional<Activity> activity(Operation operation, long healthy) throws IOException {
+    if (operation != Operation.RESTART && changes().isEmpty()) {
+      return Optional.empty();
+    }
+    long to = operation == Operation.RESTART || operation == Operation.SCALE ? healthy : ended;
+    return Optional.of(new Activity(operation, output().contains(ANNOUNCEMENT), began, to));
   }
 
   private Set<String> changes() throws IOException {

@@ -199,15 +199,16 @@ final class Owner {
         () -> "setkeeper restore %s --to @%d%s".formatted(options, second.getAsLong(), WHERE));
   }
 
-  /** One of the seconds that {@code status} offers when it is first asked for. */
+  /** One of the seconds that {@code status} offers when it is first asked for, with some writes. */
   private LongSupplier restorableSecond(int pick) {
     AtomicLong chosen = new AtomicLong();
     return () -> {
       if (chosen.get() == 0) {
+        long first = recording.history().acknowledged().findFirst().orElseThrow().end() / 1000;
         JsonNode window =
             TestSet.patiently("a restorable time")
-                .until(this::restorable, it -> it.path("to").isNumber());
-        long from = window.path("from").asLong();
+                .until(this::restorable, it -> it.path("to").asLong(0) >= first);
+        long from = Math.max(window.path("from").asLong(), first);
         chosen.set(from + pick % (window.path("to").asLong() - from + 1));
       }
       return chosen.get();

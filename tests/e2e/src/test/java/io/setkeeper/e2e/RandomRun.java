@@ -7,6 +7,8 @@ import io.setkeeper.e2e.history.FaultKind;
 import io.setkeeper.e2e.history.History;
 import io.setkeeper.e2e.history.Operation;
 import io.setkeeper.e2e.history.Promises;
+import io.setkeeper.e2e.history.Promises.Activity;
+import io.setkeeper.e2e.history.Promises.Outage;
 import io.setkeeper.e2e.history.Schedule;
 import io.setkeeper.e2e.history.Schedule.Call;
 import io.setkeeper.e2e.history.Schedule.Incident;
@@ -22,7 +24,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -34,7 +36,7 @@ import org.awaitility.core.ConditionTimeoutException;
 /**
  * The rounds of a {@link Schedule} on the reference set, and the promises that they break.
  *
- * <p>A broken promise ends the run only if the set can't go on, so one run can find several.
+ * <p>A broken promise ends the run only if the set stays unhealthy or a command hangs, so one run can find several.
  */
 final class RandomRun {
   /** How often the owner repeats a command after the faults have ended. */
@@ -43,8 +45,9 @@ final class RandomRun {
   /** The time in which a warning must disappear once its cause has. */
   private static final Duration LIFE_OF_A_WARNING = Duration.ofMinutes(4);
 
-  /** What a command says before it restarts a member that majority writes need. */
-  private static final String ANNOUNCED = "so majority writes wait while";
+  /** They can't refuse a second that {@code status} calls restorable. */
+  private static final Set<Operation> MUST_RESTORE =
+      Set.of(Operation.RESTORE_NEW_SET, Operation.RESTORE_COLLECTION);
 
   private static final int MOST_ANOMALIES = 20;
   private static final String WAIT = "setkeeper status -n shop --context prod --wait --timeout ";
@@ -113,41 +116,38 @@ final class RandomRun {
       List<Job.Step> steps = owner.steps(call.operation(), call.pick());
       jobs.put(new Job(name, steps, shop, terminal, recording), call);
     }
-    Set<String> victims = overlap(jobs, round.incidents());
+    List<Outage> outages = overlap(jobs, round.incidents());
     finish(jobs, start);
     awaitHealthy();
 
-    boolean isAnnounced = jobs.keySet().stream().anyMatch(it -> it.output().contains(ANNOUNCED));
-    judgeStalls(
-        round,
-        new Promises.Circumstances(victims, before.singlePoints(), isAnnounced, diskFailovers()),
-        start);
+    excuse(jobs, outages, before);
+    judgeStalls(start);
     if (!jobs.isEmpty()) {
       applyAgain();
     }
     return judgeWarnings();
   }
 
-  /** Runs the first attempts beside the faults, and returns the members that these took down. */
-  private Set<String> overlap(Map<Job, Call> jobs, List<Incident> incidents)
+  /** Runs the first attempts beside the faults. */
+  private List<Outage> overlap(Map<Job, Call> jobs, List<Incident> incidents)
       throws InterruptedException, ExecutionException {
-    List<Callable<Set<String>>> tasks = new ArrayList<>();
-    incidents.forEach(it -> tasks.add(() -> faults.play(it)));
+    List<Callable<Optional<Outage>>> tasks = new ArrayList<>();
+    incidents.forEach(it -> tasks.add(() -> Optional.of(faults.play(it))));
     jobs.forEach(
         (job, call) ->
             tasks.add(
                 () -> {
                   Thread.sleep(call.start());
-                  job.advance(call.killedAfterLines());
-                  return Set.of();
+                  job.advance(call.kill());
+                  return Optional.empty();
                 }));
-    Set<String> victims = new HashSet<>();
+    List<Outage> outages = new ArrayList<>();
     try (ExecutorService threads = Executors.newCachedThreadPool()) {
-      for (Future<Set<String>> task : threads.invokeAll(tasks)) {
-        victims.addAll(task.get());
+      for (Future<Optional<Outage>> task : threads.invokeAll(tasks)) {
+        task.get().ifPresent(outages::add);
       }
     }
-    return victims;
+    return outages;
   }
 
   /**
@@ -160,16 +160,17 @@ final class RandomRun {
         if (i > 0) {
           var _ = terminal.run(WAIT + "2m");
         }
-        job.advance(OptionalInt.empty());
+        job.advance(Optional.empty());
       }
     }
     for (Map.Entry<Job, Call> entry : jobs.entrySet()) {
       Job job = entry.getKey();
-      if (!job.isFinished() && !job.isRefused()) {
+      Operation operation = entry.getValue().operation();
+      boolean mayBeRefused = !MUST_RESTORE.contains(operation) || job.wasKilled();
+      if (!job.isFinished() && !(mayBeRefused && job.isRefused())) {
         report(job.failure());
         continue;
       }
-      Operation operation = entry.getValue().operation();
       recording.add(
           new Event.Done(start, System.currentTimeMillis(), operation, !job.isFinished()));
     }
@@ -181,24 +182,32 @@ final class RandomRun {
     recording.awaitWrites();
   }
 
-  private void judgeStalls(Round round, Promises.Circumstances seen, long start) {
-    Promises.excuse(round, seen)
-        .ifPresent(
-            why -> {
-              note("Writes may have stopped: " + why);
-              recording.add(new Event.Excuse(start, System.currentTimeMillis(), why));
-            });
-    if (round.incidents().stream()
-        .anyMatch(it -> it.kind() == FaultKind.STALLED_DISK && it.hitsPrimary())) {
+  private void excuse(Map<Job, Call> jobs, List<Outage> outages, Warnings before)
+      throws IOException {
+    long now = System.currentTimeMillis();
+    List<Activity> activities = new ArrayList<>();
+    for (Map.Entry<Job, Call> entry : jobs.entrySet()) {
+      entry.getKey().activity(entry.getValue().operation(), now).ifPresent(activities::add);
+    }
+    Promises promises = new Promises(before.singlePoints(), before.dataVoters(), diskFailovers());
+    for (Event.Excuse excuse : promises.excuses(activities, outages)) {
+      note("Writes may have stopped: " + excuse.why());
+      // The set is healthy, so no excuse extends into the next round.
+      recording.add(new Event.Excuse(excuse.start(), Math.min(excuse.end(), now), excuse.why()));
+    }
+    if (outages.stream().anyMatch(it -> it.kind() == FaultKind.STALLED_DISK && it.hitPrimary())) {
       diskFailovers.add(Instant.now());
     }
+  }
+
+  private void judgeStalls(long start) {
     History history = recording.history();
     history
         .stalls()
         .filter(it -> it.start() > start)
         .map(History.Stall::length)
         .max(Comparator.naturalOrder())
-        .ifPresent(it -> note("Longest stall: %d ms".formatted(it.toMillis())));
+        .ifPresent(it -> note("Longest stall without an excuse: %d ms".formatted(it.toMillis())));
     // The checker reports them at the end. The set's state is saved now.
     List<Anomaly> stopped = Checker.stoppedWrites(history);
     if (stopped.size() > stalls) {

@@ -22,7 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.OptionalInt;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,6 +76,7 @@ class UpdateIT {
             new Installation.Created(oldCli, bucket, "")
                 .install(target.withSidecar(older.sidecarImage()));
             oldCli.type(MANUAL.command("setkeeper status"));
+            assertThat(set.pods()).map(nodes::nodeOf).doesNotHaveDuplicates();
             try (Recording started =
                 new Recording(node, shop.binding(), "majority", 1, evidence.journal())) {
               recording = started;
@@ -109,10 +110,14 @@ class UpdateIT {
     Instant underTheNewBuild = backUp(newCli);
     restore(newCli, "new-restores-old", underTheOldBuild);
 
+    long earliest = earliestRestorableSecond();
     oldCli.type("kubectl apply -f previous");
     oldCli.type(MANUAL.command("kubectl rollout status"));
     awaitOldPods("shop-0", "shop-1", "shop-2");
     var _ = backUp(oldCli);
+    assertThat(earliestRestorableSecond())
+        .as("the backups, of which the manual keeps a copy in case the older build deletes some")
+        .isEqualTo(earliest);
     restore(oldCli, "old-restores-new", underTheNewBuild);
 
     History history = recording.finish();
@@ -134,6 +139,10 @@ class UpdateIT {
     Instant second = Backups.thisSecond();
     shop.awaitArchive(second);
     return second;
+  }
+
+  private long earliestRestorableSecond() {
+    return set.backups().report().at("/windows/0/from").longValue();
   }
 
   private void holdTheRolloutAt(int ordinal) {
@@ -177,7 +186,7 @@ class UpdateIT {
         .until(() -> set.seen().member(pod).filter(it -> it.priority() == 1).isPresent());
 
     Duration length = Promises.LONGEST_STALL.plusSeconds(5);
-    assertThat(faults.play(new Incident(FaultKind.NODE_OFF, true, 0, Duration.ZERO, length)))
+    assertThat(faults.play(new Incident(FaultKind.NODE_OFF, true, 0, Duration.ZERO, length)).victims())
         .containsExactly(pod);
 
     oldCli.type(MANUAL.command("setkeeper status"));
@@ -187,7 +196,7 @@ class UpdateIT {
   private void restore(Terminal terminal, String name, Instant second) throws Exception {
     List<Job.Step> steps = new Owner(shop, recording).restoreANewSet(second::getEpochSecond);
     Job job = new Job(name, steps, shop, terminal, recording);
-    job.advance(OptionalInt.empty());
+    job.advance(Optional.empty());
     assertThat(job.isFinished()).as(job.output()).isTrue();
   }
 }

@@ -28,6 +28,14 @@ record Warnings(TestSet set, Shape shape, JsonNode status) {
     return status.at("/risks/singlePoints").valueStream().map(Warnings::pods).toList();
   }
 
+  long dataVoters() {
+    return voters().filter(it -> !it.path("state").asString().equals("ARBITER")).count();
+  }
+
+  private Stream<JsonNode> voters() {
+    return status.path("members").valueStream().filter(it -> it.path("votes").asInt() > 0);
+  }
+
   private static Set<String> pods(JsonNode point) {
     return point.path("pods").valueStream().map(JsonNode::asString).collect(Collectors.toSet());
   }
@@ -55,8 +63,7 @@ record Warnings(TestSet set, Shape shape, JsonNode status) {
         .valueStream()
         .filter(it -> !stopsWrites(it.path("name").asString()))
         .forEach(it -> found.put("single point of failure", it.toString()));
-    long voters =
-        status.path("members").valueStream().filter(it -> it.path("votes").asInt() > 0).count();
+    long voters = voters().count();
     int expected = shape.voters(status.path("members").size());
     if (voters != expected) {
       found.put("voters", "%d members vote instead of %d".formatted(voters, expected));
@@ -72,7 +79,7 @@ record Warnings(TestSet set, Shape shape, JsonNode status) {
             .filter(it -> it.getSpec().getNodeName().matches("(node-)?" + nodeOrZone))
             .map(it -> it.getMetadata().getName())
             .collect(Collectors.toSet());
-    List<Seen.Member> voters = voters(pods);
+    List<Seen.Member> voters = TestSet.patiently("the config").until(() -> votersInTheConfig(pods), it -> !it.isEmpty());
     List<Seen.Member> withData =
         voters.stream().filter(it -> !it.state().equals("ARBITER")).toList();
     List<Seen.Member> left = withData.stream().filter(it -> !lost.contains(it.pod())).toList();
@@ -80,7 +87,7 @@ record Warnings(TestSet set, Shape shape, JsonNode status) {
         || left.stream().noneMatch(it -> it.priority() > 0);
   }
 
-  private List<Seen.Member> voters(List<Pod> pods) {
+  private List<Seen.Member> votersInTheConfig(List<Pod> pods) {
     try (Mongods mongods = set.mongods().copy()) {
       return pods.stream()
           .flatMap(it -> mongods.ask(it).stream())

@@ -36,10 +36,15 @@ import java.util.function.Function;
  *
  * <p>A {@link Copy} has the writes that were acknowledged before its time, and none that began
  * after it. The end is such a copy, too. A {@link Rewind} undoes the writes between its target and
- * its switch, so what clients saw before it counts only up to that target.
+ * its switch, so what clients saw before it is compared with the last copy before it. What they saw
+ * after that copy counts only up to the target.
  */
 public final class Checker {
+  /** The milliseconds by which a stream may lag when a rewind ends it. */
+  private static final long LAG_OF_A_STREAM = 30_000;
+
   private final History history;
+  private final List<Copy> copies;
   private final Map<Long, Write> writes;
   private final List<Rewind> rewinds;
   private final Map<String, List<Long>> end;
@@ -48,6 +53,7 @@ public final class Checker {
   private Checker(History history) {
     this.history = history;
     writes = history.all(Write.class).collect(toMap(Write::number, Function.identity()));
+    copies = history.all(Copy.class).toList();
     rewinds = history.all(Rewind.class).toList();
     end =
         history
@@ -61,7 +67,7 @@ public final class Checker {
   public static List<Anomaly> check(History history) {
     Checker checker = new Checker(history);
     checker.checkCopy(new Copy(Long.MAX_VALUE, Long.MAX_VALUE, "at the end", checker.end));
-    history.all(Copy.class).forEach(checker::checkCopy);
+    checker.copies.forEach(checker::checkCopy);
     history.all(Read.class).forEach(checker::checkRead);
     history.all(NewStream.class).forEach(checker::checkStream);
     checker.found.addAll(stoppedWrites(history));
@@ -78,7 +84,7 @@ public final class Checker {
                 new Anomaly(
                     Kind.WRITES_STOPPED,
                     it.next().number(),
-                    "the first for %d ms after %s"
+                    "%d ms without an excuse, in the stall after %s"
                         .formatted(it.length().toMillis(), Instant.ofEpochMilli(it.start()))))
         .toList();
   }
@@ -161,14 +167,31 @@ public final class Checker {
   }
 
   private void checkPrefix(String key, List<Long> seen, long time, String where) {
-    List<Long> read = lasting(seen, time);
-    List<Long> last = list(end, key);
+    Optional<Copy> copy = lastCopyAfter(time);
+    List<Long> read = copy.isPresent() ? seen : lasting(seen, time);
+    List<Long> last = list(copy.map(Copy::lists).orElse(end), key);
     for (int i = 0; i < read.size(); i++) {
       if (i == last.size() || !read.get(i).equals(last.get(i))) {
         found.add(new Anomaly(Kind.READ_TAKEN_BACK, read.get(i), "in " + key + " " + where));
         return;
       }
     }
+  }
+
+  /** Returns the last copy between a time and the next rewind. Empty if none follows. */
+  private Optional<Copy> lastCopyAfter(long time) {
+    long until = nextSwitch(time);
+    return copies.reversed().stream()
+        .filter(it -> until < Long.MAX_VALUE && time < it.start() && it.end() < until)
+        .findFirst();
+  }
+
+  private long nextSwitch(long time) {
+    return rewinds.stream()
+        .mapToLong(Rewind::start)
+        .filter(it -> it > time)
+        .min()
+        .orElse(Long.MAX_VALUE);
   }
 
   /** Returns the start of a list that no rewind after this time can have undone. */
@@ -191,32 +214,38 @@ public final class Checker {
 
   /** A stream counts until the next rewind. What it reports after that has no meaning. */
   private void checkStream(NewStream stream) {
-    long until =
-        rewinds.stream()
-            .mapToLong(Rewind::start)
-            .filter(it -> it > stream.start())
-            .min()
-            .orElse(Long.MAX_VALUE);
-    Map<String, List<Long>> reported =
-        history
-            .all(Change.class)
-            .filter(it -> stream.start() <= it.start() && it.start() < until)
-            .collect(groupingBy(Change::key, mapping(Change::number, toList())));
-    reported.forEach((key, list) -> checkOrder(key, lasting(list, stream.start())));
-    long target = earliestTargetAfter(stream.start()).orElse(Long.MAX_VALUE);
+    Map<String, List<Long>> reported = changes(stream, nextSwitch(stream.start()));
+    Optional<Copy> copy = lastCopyAfter(stream.start());
+    if (copy.isPresent()) {
+      changes(stream, copy.get().start())
+          .forEach((key, list) -> checkOrder(key, list, copy.get().lists()));
+    } else {
+      reported.forEach((key, list) -> checkOrder(key, lasting(list, stream.start()), end));
+    }
+    long due =
+        Math.max(
+            earliestTargetAfter(stream.start()).orElse(Long.MAX_VALUE),
+            copy.map(it -> it.start() - LAG_OF_A_STREAM).orElse(0L));
     for (Write write : history.acknowledged().toList()) {
       if (write.start() > stream.start()
-          && write.end() <= target
+          && write.end() <= due
           && !write.keys().stream().allMatch(key -> list(reported, key).contains(write.number()))) {
         found.add(new Anomaly(Kind.CHANGE_MISSED, write.number(), "begun at " + write.start()));
       }
     }
   }
 
-  private void checkOrder(String key, List<Long> reported) {
+  private Map<String, List<Long>> changes(NewStream stream, long until) {
+    return history
+        .all(Change.class)
+        .filter(it -> stream.start() <= it.start() && it.start() < until)
+        .collect(groupingBy(Change::key, mapping(Change::number, toList())));
+  }
+
+  private void checkOrder(String key, List<Long> reported, Map<String, List<Long>> later) {
     int previous = -1;
     for (long number : reported) {
-      int place = list(end, key).indexOf(number);
+      int place = list(later, key).indexOf(number);
       if (place <= previous) {
         found.add(new Anomaly(Kind.CHANGE_WRONG, number, "in " + key));
       }

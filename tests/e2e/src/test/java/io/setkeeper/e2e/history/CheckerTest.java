@@ -210,6 +210,34 @@ class CheckerTest {
   }
 
   @Test
+  void whatRemainsOfAStallBesideItsExcusesIsJudged() {
+    Event[] run = {acknowledged(1, 0, 0), acknowledged(2, 0, 60_000), end("a 1 2")};
+    Event first = new Event.Excuse(5_000, 30_000, "two faults");
+
+    assertThat(check(run, first, new Event.Excuse(10_000, 20_000, "within the first")))
+        .containsExactly("WRITES_STOPPED 2");
+    assertThat(check(run, first, new Event.Excuse(20_000, 50_000, "beyond the first"))).isEmpty();
+  }
+
+  @Test
+  void readsAndChangesThatAnInPlaceRestoreUndoesAreComparedWithTheCopyBeforeIt() {
+    Event[] run = {
+      new Event.NewStream(0),
+      acknowledged(1, 11, 12),
+      acknowledged(2, 13, 14),
+      restored(60_000, "a 1 2"),
+      new Event.Rewind(70_000, 5),
+      end()
+    };
+    Event reversed = new Event.Read(30, 31, "mongo-1", parse("a 2 1"));
+
+    assertThat(check(run, change(1), change(2))).isEmpty();
+    assertThat(check(run, change(1), change(2), reversed)).containsExactly("READ_TAKEN_BACK 2");
+    assertThat(check(run, change(2), change(1))).containsExactly("CHANGE_WRONG 1");
+    assertThat(check(run, change(2))).containsExactly("CHANGE_MISSED 1");
+  }
+
+  @Test
   void aHistoryWithoutAnEndIsNotJudged() {
     assertThatIllegalArgumentException().isThrownBy(() -> check(write(1, UNKNOWN, "a")));
   }

@@ -58,23 +58,29 @@ public record History(List<Event> events) {
         .count();
   }
 
-  /** The time between two acknowledgements, of which the second is that of {@code next}. */
-  public record Stall(long start, Write next) {
-    public Duration length() {
-      return Duration.ofMillis(next.end() - start);
-    }
-  }
+  /**
+   * The time between two acknowledgements, of which the second is that of {@code next}.
+   *
+   * @param length without the parts that have an {@link Excuse}
+   */
+  public record Stall(long start, Duration length, Write next) {}
 
-  /** Returns the times between acknowledgements that no {@link Excuse} overlaps. */
   public Stream<Stall> stalls() {
     List<Excuse> excuses = all(Excuse.class).toList();
     List<Write> writes = acknowledged().sorted(Comparator.comparingLong(Write::end)).toList();
     return IntStream.range(1, writes.size())
-        .mapToObj(i -> new Stall(writes.get(i - 1).end(), writes.get(i)))
-        .filter(
-            stall ->
-                excuses.stream()
-                    .noneMatch(it -> it.start() < stall.next().end() && stall.start() < it.end()));
+        .mapToObj(i -> stall(writes.get(i - 1).end(), writes.get(i), excuses));
+  }
+
+  /** The excuses are in the order of their starts, and may overlap. */
+  private static Stall stall(long start, Write next, List<Excuse> excuses) {
+    long unexcused = 0;
+    long counted = start;
+    for (Excuse excuse : excuses) {
+      unexcused += Math.clamp(excuse.start(), counted, next.end()) - counted;
+      counted = Math.clamp(excuse.end(), counted, next.end());
+    }
+    return new Stall(start, Duration.ofMillis(unexcused + next.end() - counted), next);
   }
 
   /** Returns what the run lacks. Without these things, a history with no anomaly shows nothing. */

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
-import java.util.OptionalInt;
+import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
 
@@ -23,9 +23,15 @@ public final class Schedule {
    *
    * @param pick chooses its arguments
    * @param start the time since the start of the round
-   * @param killedAfterLines the lines that its commands print before one of them is killed
    */
-  public record Call(Operation operation, int pick, Duration start, OptionalInt killedAfterLines) {}
+  public record Call(Operation operation, int pick, Duration start, Optional<Kill> kill) {}
+
+  /**
+   * The death of one of an operation's commands, if it prints that many lines.
+   *
+   * @param hitsLast whether it is the last command; otherwise it is the first
+   */
+  public record Kill(boolean hitsLast, int afterLines) {}
 
   /**
    * A fault in a round.
@@ -85,7 +91,7 @@ public final class Schedule {
     boolean isFaultFirst = mix.calls() == 0 || (mix.incidents() > 0 && random.nextInt(3) == 0);
     List<Call> calls = new ArrayList<>();
     for (int i = 0; i < mix.calls(); i++) {
-      Duration start = isFaultFirst ? Promises.TIME_TO_NOTICE : Duration.ZERO;
+      Duration start = isFaultFirst ? Promises.TIME_TO_NOTICE.plusSeconds(3) : Duration.ZERO;
       calls.add(call(i == 0 || random.nextBoolean() ? start : start.plus(upTo(30))));
     }
     List<Incident> incidents = new ArrayList<>();
@@ -97,13 +103,16 @@ public final class Schedule {
 
   /** Returns the round that ends a run: the restore of any second, without a fault. */
   public Round last() {
-    Call restore = new Call(Operation.RESTORE_NEW_SET, pick(), Duration.ZERO, OptionalInt.empty());
+    Call restore = new Call(Operation.RESTORE_NEW_SET, pick(), Duration.ZERO, Optional.empty());
     return new Round(List.of(restore), List.of());
   }
 
   private Call call(Duration start) {
-    OptionalInt kill =
-        random.nextInt(5) < 2 ? OptionalInt.of(1 + random.nextInt(10)) : OptionalInt.empty();
+    // A command prints from 3 to 30 lines.
+    Optional<Kill> kill =
+        random.nextBoolean()
+            ? Optional.of(new Kill(random.nextInt(3) == 0, 1 + random.nextInt(3 << random.nextInt(4))))
+            : Optional.empty();
     return new Call(draw(operations, List.of(Operation.values())), pick(), start, kill);
   }
 

@@ -28,7 +28,7 @@ class ScheduleTest {
       assertThat(rounds).flatMap(Round::incidents).map(Incident::kind).contains(FaultKind.values());
       assertThat(rounds).flatMap(Round::calls).map(Call::operation).contains(Operation.values());
       assertThat(rounds).anyMatch(it -> it.calls().size() == 2);
-      assertThat(rounds).flatMap(Round::calls).anyMatch(it -> it.killedAfterLines().isPresent());
+      assertThat(rounds).flatMap(Round::calls).anyMatch(it -> it.kill().isPresent());
     }
   }
 
