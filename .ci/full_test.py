@@ -88,6 +88,12 @@ class FullTest(Repository):
         self.full('random=5')
         self.assertEqual(re.findall(r'historyMinutes=(\d+)', self.log.read_text()), ['40', '5'])
 
+    def test_a_short_random_run_is_not_recorded(self):
+        self.full('random=39')
+        self.assertEqual(self.recorded(), {})
+        self.full('random=40')
+        self.assertEqual(list(self.recorded()), ['random'])
+
     def test_the_seeded_unit_tests_get_other_seeds_in_each_run_and_these_are_printed(self):
         self.java('web/SortTest', uses='Property.sample(9, any -> {})', works='')
         printed = [re.search(r'seeds of this run: (.*)', self.ok('.ci/full', 'seeds-properties'))[1] for _ in range(2)]
