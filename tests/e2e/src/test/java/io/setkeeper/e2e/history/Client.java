@@ -24,6 +24,7 @@ import io.setkeeper.e2e.history.Event.Read;
 import io.setkeeper.e2e.history.Event.Write;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import org.bson.Document;
@@ -178,8 +179,12 @@ public final class Client implements AutoCloseable {
   /** Returns the lists in these documents. */
   public static Map<String, List<Long>> byKey(Iterable<Document> documents) {
     Map<String, List<Long>> found = new TreeMap<>();
-    documents.forEach(
-        it -> found.put(it.getString("_id"), it.getList(NUMBERS, Long.class, List.of())));
+    for (Document it : documents) {
+      // The oplog appends at an index, so a restore that lacks an entry leaves a null in its place.
+      found.put(
+          it.getString("_id"),
+          it.getList(NUMBERS, Long.class, List.of()).stream().filter(Objects::nonNull).toList());
+    }
     return found;
   }
 
