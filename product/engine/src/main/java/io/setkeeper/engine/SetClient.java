@@ -29,9 +29,13 @@ public record SetClient(Kube kube, MongoSet set, StatusReader observer) implemen
     return seen.forPlan().isHalted() ? readOnce() : seen;
   }
 
+  /**
+   * The StatefulSet is the one from before the members were asked. A change names its version, so
+   * no change is made on answers that another command has outdated.
+   */
   private ObservedSet readOnce() {
     StatusSnapshot now = observer.read();
-    ObjectNode object = kube.find(set.ref()).orElseThrow(set::gone);
+    ObjectNode object = observer.objects().orElseThrow(set::gone).statefulSet();
     return new ObservedSet(
         object, set.container(), observer.snapshot(), now.status(), set.pods(kube));
   }
