@@ -6,7 +6,6 @@ import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.storage.ReplaceState.Stage;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.Mongod;
-import io.setkeeper.core.state.SiteRole;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -115,18 +114,9 @@ public final class Replace {
     if (state.snapshot().statefulSet().paused()) {
       return Optional.of(ReplacePlanReason.PAUSED.with(state.pod()));
     }
-    if (state.primary().isEmpty()) {
-      return Optional.empty();
-    }
-    if (state.member().isEmpty()) {
-      return Optional.of(ReplacePlanReason.NO_MEMBER.with(state.pod()));
-    }
-    List<Member> members = state.primary().orElseThrow().config().members();
-    return members.stream()
-        .filter(it -> it.arbiterOnly() && !SiteRole.STANDBY.includes(state.member().orElseThrow()))
-        .findFirst()
-        .map(arbiter -> ReplacePlanReason.HAS_ARBITER.with(arbiter.host()))
-        .or(() -> ResizeState.tooFewVoters(members, state.member().stream().toList()));
+    return state
+        .primary()
+        .flatMap(it -> ResizeState.refusal(it.config().members(), state.member(), state.pod()));
   }
 
   /** Why the set can't do without the member now. */

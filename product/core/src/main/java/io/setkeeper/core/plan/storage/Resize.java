@@ -88,7 +88,8 @@ public final class Resize {
 
   /**
    * The steps that are left where the members move onto new volumes. The StatefulSet comes first:
-   * it makes the new PVCs. A member that was begun with comes before all others.
+   * it makes the new PVCs. A member that was begun with comes before all others. One without a vote
+   * is held too, because it could get another member's vote at any time.
    *
    * @param templateFits whether the StatefulSet has the wanted claim template
    */
@@ -99,12 +100,12 @@ public final class Resize {
     }
     for (Volume volume : inOrder(volumes)) {
       if (!volume.fits()) {
-        if (volume.votes()) {
+        if (volume.votes() || !volume.held()) {
           steps.add(new ResizeStep.TakeVote(volume.ordinal()));
         }
         steps.add(new ResizeStep.RenewVolume(volume.ordinal()));
       }
-      if (volume.held() || (!volume.fits() && volume.votes())) {
+      if (volume.held() || !volume.fits()) {
         steps.add(new ResizeStep.ReturnVote(volume.ordinal()));
       }
     }
@@ -163,11 +164,13 @@ public final class Resize {
   }
 
   /**
-   * The voters are counted before each step that takes a vote or a volume, because somebody may
-   * have changed the votes since the plan began.
+   * The members are checked before each step that takes a vote or a volume, because somebody may
+   * have changed them since the plan began, or no primary may have reported them then.
    */
   private static Optional<Next<ResizeStep>> refusal(ResizeState state, int ordinal) {
-    return state.tooFewVoters(replica -> replica.ordinal() == ordinal).map(Next.Refuse::new);
+    ResizeState.Replica replica = state.replica(ordinal);
+    return ResizeState.refusal(state.members(), replica.member(), replica.pod())
+        .map(Next.Refuse::new);
   }
 
   private static Optional<Next<ResizeStep>> awaitVote(ResizeState.Replica replica) {

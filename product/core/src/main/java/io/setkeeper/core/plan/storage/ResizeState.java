@@ -46,7 +46,23 @@ public record ResizeState(List<Member> members, List<Replica> replicas) {
         members, replicas.stream().filter(isMoving).flatMap(it -> it.member().stream()).toList());
   }
 
-  static Optional<StepReason> tooFewVoters(List<Member> members, List<Member> moving) {
+  /**
+   * Why a pod must not lose its volume, however healthy the set is.
+   *
+   * @param member empty if the config does not name the pod
+   */
+  static Optional<StepReason> refusal(List<Member> members, Optional<Member> member, String pod) {
+    if (member.isEmpty()) {
+      return Optional.of(ReplacePlanReason.NO_MEMBER.with(pod));
+    }
+    return members.stream()
+        .filter(it -> it.arbiterOnly() && !SiteRole.STANDBY.includes(member.get()))
+        .findFirst()
+        .map(arbiter -> ReplacePlanReason.HAS_ARBITER.with(arbiter.host()))
+        .or(() -> tooFewVoters(members, List.of(member.get())));
+  }
+
+  private static Optional<StepReason> tooFewVoters(List<Member> members, List<Member> moving) {
     long voters =
         members.stream()
             .filter(member -> !member.arbiterOnly() && member.delaySecs() == 0)

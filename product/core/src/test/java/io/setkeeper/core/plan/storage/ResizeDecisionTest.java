@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ResizeDecisionTest {
@@ -67,6 +68,26 @@ class ResizeDecisionTest {
     assertThat(List.of(TAKE, RENEW, new ResizeStep.ReplaceStatefulSet()))
         .extracting(step -> next(UNHEALTHY, step, state))
         .containsOnly(WAIT);
+  }
+
+  @Test
+  void aPodThatHasLeftTheConfigSinceTheCommandBeganIsRefused() {
+    ResizeState.Replica outside =
+        new ResizeState.Replica(0, "db-0", Optional.empty(), false, Duration.ZERO, Duration.ZERO);
+    List<Member> others = state(List.of(1, 1, 1, 1), false, 0, 0).members().subList(1, 4);
+
+    assertThat(next(HEALTHY, TAKE, new ResizeState(others, List.of(outside))))
+        .isEqualTo(new Next.Refuse<>(ReplacePlanReason.NO_MEMBER.with("db-0")));
+  }
+
+  @Test
+  void anArbiterThatWasNotKnownWhenTheCommandBeganStopsIt() {
+    ResizeState state = state(List.of(1, 1, 1, 1), false, 0, 0);
+    Member arbiter = Member.arbiter(4, new HostPort("db-4", 27017));
+    List<Member> members = Stream.concat(state.members().stream(), Stream.of(arbiter)).toList();
+
+    assertThat(next(HEALTHY, TAKE, new ResizeState(members, state.replicas())))
+        .isEqualTo(new Next.Refuse<>(ReplacePlanReason.HAS_ARBITER.with(arbiter.host())));
   }
 
   @Test

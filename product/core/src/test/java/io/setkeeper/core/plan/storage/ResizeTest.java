@@ -142,6 +142,15 @@ class ResizeTest {
   }
 
   @Test
+  void aMemberWithoutAVoteIsHeldTooBeforeItsVolumeIsDeleted() {
+    assertThat(Resize.renewing(true, List.of(new Volume(3, false, false, false, false))))
+        .containsExactly(
+            new ResizeStep.TakeVote(3),
+            new ResizeStep.RenewVolume(3),
+            new ResizeStep.ReturnVote(3));
+  }
+
+  @Test
   void volumesGrowBeforeTheStatefulSetIsReplaced() {
     assertThat(steps(world(3, 0, 1), true))
         .containsExactly(
