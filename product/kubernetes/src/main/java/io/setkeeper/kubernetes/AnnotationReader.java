@@ -27,6 +27,7 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The reader of Setkeeper's annotations on the StatefulSet. */
 public final class AnnotationReader {
@@ -102,7 +103,18 @@ public final class AnnotationReader {
         memberNames,
         stallTimeout,
         initialSync,
+        condemned(),
         faults);
+  }
+
+  /** An older CLI ends the hold, and leaves this annotation. Then it no longer counts. */
+  private Set<Integer> condemned() {
+    String key = Annotations.CONDEMNED_PVCS;
+    String prefix = key.substring(0, key.length() - "-".length());
+    return annotations.keySet().stream()
+        .flatMap(it -> StatefulSetObject.ordinal(it, prefix).stream().boxed())
+        .filter(it -> annotations.containsKey(Annotations.HELD_MEMBER + it))
+        .collect(Collectors.toSet());
   }
 
   private Set<String> initialSync() {

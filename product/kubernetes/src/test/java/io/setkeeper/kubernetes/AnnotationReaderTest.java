@@ -52,6 +52,25 @@ class AnnotationReaderTest {
   }
 
   @Test
+  void aMemberWithACondemnedPvcHasNoVoteWhateverItsOwnAnnotationSays() {
+    AnnotationSpec read =
+        AnnotationReader.read(
+            Map.of(
+                "setkeeper.io/member-2", "{\"votes\": 1, \"priority\": 5}",
+                "resize.setkeeper.io/former-member-2", "none",
+                "resize.setkeeper.io/condemned-pvcs-2", "uid"));
+
+    assertThat(read.member(2).votes()).hasValue(0);
+    assertThat(read.member(2).priority()).isEmpty();
+  }
+
+  @Test
+  void aCondemnedPvcTakesNoVoteAfterTheHoldHasEnded() {
+    assertThat(AnnotationReader.read(Map.of("resize.setkeeper.io/condemned-pvcs-2", "uid")))
+        .isEqualTo(AnnotationSpec.NONE);
+  }
+
+  @Test
   void withoutAnnotationsNothingIsSet() {
     assertThat(AnnotationReader.read(Map.of())).isEqualTo(AnnotationSpec.NONE);
   }

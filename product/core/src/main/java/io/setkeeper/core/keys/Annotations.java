@@ -215,6 +215,12 @@ public final class Annotations {
   /** The annotation of the StatefulSet while a member moves. Its ordinal follows. */
   public static final String HELD_MEMBER = "resize.setkeeper.io/former-member-";
 
+  /**
+   * The annotation of the StatefulSet with the UIDs of a member's PVCs that a command may delete at
+   * any time. Its ordinal follows.
+   */
+  public static final String CONDEMNED_PVCS = "resize.setkeeper.io/condemned-pvcs-";
+
   /** The annotation that remembers {@code whenDeleted} while the old StatefulSet is deleted. */
   public static final String WHEN_DELETED = "resize.setkeeper.io/when-deleted";
 

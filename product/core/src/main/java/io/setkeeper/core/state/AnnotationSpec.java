@@ -27,6 +27,7 @@ import java.util.Set;
  * @param memberNames the routable names that the members should have
  * @param stallTimeout when a member counts as stalled, and whether the sidecars then act
  * @param initialSync the ordinals of the members that must not be seeded, or {@code all}
+ * @param condemned the ordinals of the members whose PVCs a command may delete at any time
  * @param faults annotations that can't be understood, each with the reason and the remedy. Their
  *     meaning is not guessed: see {@link #sizeIsKnown} and {@link #isKnown}
  */
@@ -45,6 +46,7 @@ public record AnnotationSpec(
     Optional<AddressPattern> memberNames,
     StallTimeout stallTimeout,
     Set<String> initialSync,
+    Set<Integer> condemned,
     List<Fault> faults)
     implements AnnotationSpecBuilder.With {
 
@@ -64,6 +66,7 @@ public record AnnotationSpec(
           Optional.empty(),
           StallTimeout.DEFAULT,
           Set.of(),
+          Set.of(),
           List.of());
 
   /**
@@ -78,6 +81,7 @@ public record AnnotationSpec(
     members = Map.copyOf(members);
     removals = Set.copyOf(removals);
     initialSync = Set.copyOf(initialSync);
+    condemned = Set.copyOf(condemned);
     faults = List.copyOf(faults);
   }
 
@@ -86,9 +90,10 @@ public record AnnotationSpec(
     return join.namesSource() || !isUnderstood(Annotations.JOIN_SEEDS);
   }
 
-  /** The settings of the member with this ordinal. */
+  /** The settings of the member with this ordinal. With a condemned PVC, it has no vote. */
   public MemberSpec member(int ordinal) {
-    return members.getOrDefault(ordinal, MemberSpec.NONE);
+    MemberSpec declared = members.getOrDefault(ordinal, MemberSpec.NONE);
+    return condemned.contains(ordinal) ? declared.withoutVote() : declared;
   }
 
   public boolean asksForInitialSync(int ordinal) {

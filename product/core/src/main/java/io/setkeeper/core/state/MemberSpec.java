@@ -37,4 +37,10 @@ public record MemberSpec(
   public MemberSpec {
     tags = Map.copyOf(tags);
   }
+
+  /** The same settings for a member without a vote. It can't have a priority either. */
+  public MemberSpec withoutVote() {
+    return new MemberSpec(
+        OptionalInt.of(0), OptionalDouble.empty(), hidden, delaySecs, arbiter, tags);
+  }
 }

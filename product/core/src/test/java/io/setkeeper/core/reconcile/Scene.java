@@ -312,6 +312,7 @@ public final class Scene {
             Optional.of(names),
             none.stallTimeout(),
             none.initialSync(),
+            none.condemned(),
             none.faults()));
   }
 

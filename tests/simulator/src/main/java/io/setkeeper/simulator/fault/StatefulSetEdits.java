@@ -90,6 +90,7 @@ public final class StatefulSetEdits {
           before.memberNames(),
           before.stallTimeout(),
           before.initialSync(),
+          before.condemned(),
           draft.faults);
     };
   }

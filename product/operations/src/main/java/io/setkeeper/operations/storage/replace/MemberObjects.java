@@ -44,11 +44,16 @@ public record MemberObjects(
         set, ordinal, all.stream().filter(it -> names.contains(Json.name(it))).toList(), false);
   }
 
-  /** Whether none of the old PVCs was deleted yet. */
+  /** Whether none of the old PVCs was condemned or deleted yet. */
   public boolean hasOldData() {
     return stage() != Stage.RENEWED
         && pvcs.size() == set.view().claimTemplates().size()
-        && pvcs.stream().noneMatch(Json::terminating);
+        && pvcs.stream().noneMatch(Json::terminating)
+        && !hasCondemnedPvc();
+  }
+
+  public boolean hasCondemnedPvc() {
+    return pvcs.stream().anyMatch(it -> VoteHold.isCondemned(set, ordinal, it));
   }
 
   /** Whether the current pod has shown that the member can't rejoin with its data. */
@@ -111,13 +116,20 @@ public record MemberObjects(
     return new SeedExclusion(set.statefulSet(), ordinal);
   }
 
-  /** If somebody has given the vote back while the old objects exist, nothing has begun. */
+  /**
+   * If somebody has given the vote back while the old objects exist, nothing has begun. A PVC that
+   * another command has condemned counts as an old one.
+   */
   public Stage stage() {
     Optional<List<String>> old = set.annotation(key()).map(uids -> List.of(uids.split(",", -1)));
     if (old.isEmpty()) {
       return Stage.NOT_BEGUN;
     }
-    List<JsonNode> left = objects().filter(it -> old.get().contains(Json.uid(it))).toList();
+    List<JsonNode> left =
+        objects()
+            .filter(
+                it -> old.get().contains(Json.uid(it)) || VoteHold.isCondemned(set, ordinal, it))
+            .toList();
     if (left.isEmpty()) {
       return Stage.RENEWED;
     }

@@ -27,38 +27,56 @@ record MemberVolumes(ObservedSet set, DesiredVolume wanted, Map<String, JsonNode
     pvcs = Map.copyOf(pvcs);
   }
 
-  /** The volumes as the plan sees them, where they can grow. */
+  /**
+   * The volumes as the plan sees them, where they can grow. The hold of a member with a condemned
+   * PVC is left to the command that deletes it.
+   */
   List<Resize.Volume> growing() {
-    return volumes(wanted::isReachedBy);
+    return set.ordinals()
+        .mapToObj(
+            it ->
+                volume(
+                    it,
+                    pvc(it).stream().allMatch(wanted::isReachedBy),
+                    VoteHold.isOn(set, it) && !hasCondemnedPvc(it)))
+        .toList();
   }
 
   /**
    * The volumes as the plan sees them, where the members move onto new ones. A PVC that is being
-   * deleted is still the old one.
+   * deleted, or is condemned, is still the old one.
    */
   List<Resize.Volume> renewing() {
     return renewing(wanted::isAskedFor);
   }
 
   List<Resize.Volume> renewing(Predicate<JsonNode> isNew) {
-    return volumes(pvc -> isNew.test(pvc) && !Json.terminating(pvc));
+    Predicate<JsonNode> stays = pvc -> isNew.test(pvc) && !Json.terminating(pvc);
+    return set.ordinals()
+        .mapToObj(
+            it ->
+                volume(
+                    it,
+                    pvc(it).stream().allMatch(stays) && !hasCondemnedPvc(it),
+                    VoteHold.isOn(set, it)))
+        .toList();
   }
 
-  private List<Resize.Volume> volumes(Predicate<JsonNode> fits) {
-    return set.ordinals().mapToObj(ordinal -> volume(ordinal, fits)).toList();
+  private boolean hasCondemnedPvc(int ordinal) {
+    return pvcs.values().stream().anyMatch(it -> VoteHold.isCondemned(set, ordinal, it));
   }
 
   /**
    * Without a PVC, the StatefulSet makes one as it is wanted now. A member that is not known counts
-   * as a voter: its volume stays.
+   * as a voter: its volume stays. So does one whose hold somebody has reset.
    */
-  private Resize.Volume volume(int ordinal, Predicate<JsonNode> fits) {
+  private Resize.Volume volume(int ordinal, boolean fits, boolean held) {
     Optional<Member> member = member(ordinal);
     return new Resize.Volume(
         ordinal,
-        pvc(ordinal).filter(fits.negate()).isEmpty(),
-        member.map(Member::voting).orElse(true),
-        VoteHold.isOn(set, ordinal),
+        fits,
+        member.map(Member::voting).orElse(true) || (held && !VoteHold.isInForce(set, ordinal)),
+        held,
         set.primary()
             .filter(in -> member.filter(m -> m.id() == in.selfId()).isPresent())
             .isPresent(),
@@ -86,7 +104,7 @@ record MemberVolumes(ObservedSet set, DesiredVolume wanted, Map<String, JsonNode
         ordinal,
         pod(ordinal),
         member(ordinal),
-        VoteHold.isOn(set, ordinal),
+        VoteHold.isInForce(set, ordinal),
         Duration.between(fileSystemPending.orElse(now), now),
         Duration.between(withoutPvc.orElse(now), now));
   }

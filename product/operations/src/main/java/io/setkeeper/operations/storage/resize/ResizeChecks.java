@@ -112,7 +112,10 @@ record ResizeChecks(
                     .filter(replica -> replica.member().isEmpty())
                     .findFirst()
                     .map(replica -> VolumeReason.NOT_IN_CONFIG.with(replica.pod())))
-        .or(() -> state.tooFewVoters(it -> it.held() || volumes.set().isStandby()))
+        .or(
+            () ->
+                state.tooFewVoters(
+                    it -> VoteHold.isOn(volumes.set(), it.ordinal()) || volumes.set().isStandby()))
         .or(() -> ConfigOnlySettings.obstacle(volumes));
   }
 }

@@ -4,13 +4,22 @@ import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.engine.AnnotationPatch;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.manifests.json.Json;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The annotations that keep a member from voting while its volume is replaced. The sidecars follow
  * the member's own annotation. Another one remembers what a person has written there. It is not
  * among the sidecars' annotations, so that older sidecars do not object to it. Pure.
+ *
+ * <p><em>Why a late deletion is safe.</em> The deletion of a PVC can't name the version of the
+ * StatefulSet, and it may arrive long after the read. So a command first <em>condemns</em> the PVC,
+ * in a patch that names that version. If the vote was returned before, the patch is refused. After
+ * it, the sidecars give no vote, whatever the member's own annotation says, and no command ends the
+ * hold while the PVC exists.
  */
 public final class VoteHold {
   /** The former value of a member's annotation. An ordinal follows the key. */
@@ -25,12 +34,26 @@ public final class VoteHold {
     return set.annotation(FORMER + ordinal).isPresent();
   }
 
-  /** Whether the hold is on, and nobody has changed the member's annotation to let it vote. */
+  /** Whether the hold is on, and no change of the member's annotation lets it vote. */
   public static boolean isInForce(ObservedSet set, int ordinal) {
     return isOn(set, ordinal)
-        && set.annotation(Annotations.MEMBER + ordinal)
-            .filter(text -> Json.parse(text).path("votes").asInt(1) == 0)
-            .isPresent();
+        && (set.annotation(Annotations.CONDEMNED_PVCS + ordinal).isPresent()
+            || set.annotation(Annotations.MEMBER + ordinal)
+                .filter(text -> Json.parse(text).path("votes").asInt(1) == 0)
+                .isPresent());
+  }
+
+  /** Whether a command may delete this PVC of a member at any time. */
+  public static boolean isCondemned(ObservedSet set, int ordinal, JsonNode pvc) {
+    return set.annotation(Annotations.CONDEMNED_PVCS + ordinal)
+        .filter(uids -> List.of(uids.split(",", -1)).contains(Json.uid(pvc)))
+        .isPresent();
+  }
+
+  /** The annotation that must be written before the PVCs of a held member are deleted. */
+  public static AnnotationPatch condemning(int ordinal, List<JsonNode> pvcs) {
+    String uids = pvcs.stream().map(Json::uid).collect(Collectors.joining(","));
+    return AnnotationPatch.set(Annotations.CONDEMNED_PVCS + ordinal, uids.isEmpty() ? NONE : uids);
   }
 
   /**
@@ -47,10 +70,10 @@ public final class VoteHold {
         .and(AnnotationPatch.set(FORMER + ordinal, remembered));
   }
 
-  /** The annotations that let the member vote again. */
+  /** The annotations that let the member vote again. No condemned PVC of it may exist. */
   public static AnnotationPatch ended(ObservedSet set, int ordinal) {
     Optional<String> former = set.annotation(FORMER + ordinal).filter(it -> !it.equals(NONE));
     return AnnotationPatch.setOrRemove(Annotations.MEMBER + ordinal, former)
-        .and(AnnotationPatch.remove(FORMER + ordinal));
+        .and(AnnotationPatch.remove(FORMER + ordinal, Annotations.CONDEMNED_PVCS + ordinal));
   }
 }

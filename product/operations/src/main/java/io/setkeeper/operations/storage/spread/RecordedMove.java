@@ -9,6 +9,7 @@ import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.MaintenanceAnnotations;
+import io.setkeeper.operations.storage.replace.MemberObjects;
 import io.setkeeper.operations.storage.replace.RebuildAnnotations;
 import io.setkeeper.operations.storage.resize.VoteHold;
 import java.time.Duration;
@@ -127,9 +128,11 @@ public record RecordedMove(Move move, Instant begunAt, boolean isAutomatic) {
   }
 
   /** A person's move lets the CronJob move every member again. */
-  AnnotationPatch ended(ObservedSet set) {
+  AnnotationPatch ended(MemberObjects member) {
+    ObservedSet set = member.set();
     if (!isAutomatic) {
-      return removed(set).and(AnnotationPatch.remove(keys(set.statefulSet(), MOVED_AT).toList()));
+      return removed(member)
+          .and(AnnotationPatch.remove(keys(set.statefulSet(), MOVED_AT).toList()));
     }
     boolean wasInVain =
         move.way() == Move.Way.VOLUME
@@ -139,22 +142,25 @@ public record RecordedMove(Move move, Instant begunAt, boolean isAutomatic) {
                 .filter(move.avoided()::containsKey)
                 .isPresent();
     return wasInVain
-        ? removed(set).and(AnnotationPatch.set(MOVED_AT + move.ordinal(), FAILED))
-        : removed(set);
+        ? removed(member).and(AnnotationPatch.set(MOVED_AT + move.ordinal(), FAILED))
+        : removed(member);
   }
 
   /** A move that has cost the set a vote for a while counts as made, so it is not repeated. */
-  AnnotationPatch cancelled(ObservedSet set) {
-    return isAutomatic && !VoteHold.isOn(set, move.ordinal())
-        ? removed(set).and(AnnotationPatch.remove(MOVED_AT + move.ordinal()))
-        : removed(set);
+  AnnotationPatch cancelled(MemberObjects member) {
+    return isAutomatic && !VoteHold.isOn(member.set(), move.ordinal())
+        ? removed(member).and(AnnotationPatch.remove(MOVED_AT + move.ordinal()))
+        : removed(member);
   }
 
-  /** A move of the pod alone holds no vote, so a hold would be that of another command. */
-  private AnnotationPatch removed(ObservedSet set) {
+  /**
+   * A move of the pod alone holds no vote, so a hold would be that of another command. The hold of
+   * a member with a condemned PVC stays until {@code replace} has finished.
+   */
+  private AnnotationPatch removed(MemberObjects member) {
     AnnotationPatch record = AnnotationPatch.remove(Annotations.MOVED_MEMBER + move.ordinal());
-    return move.way() == Move.Way.POD
+    return move.way() == Move.Way.POD || member.hasCondemnedPvc()
         ? record
-        : record.and(new RebuildAnnotations(set, move.ordinal()).withdrawn());
+        : record.and(new RebuildAnnotations(member.set(), move.ordinal()).withdrawn());
   }
 }

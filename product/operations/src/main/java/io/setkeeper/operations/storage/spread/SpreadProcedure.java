@@ -287,7 +287,8 @@ public final class SpreadProcedure implements SetProcedure {
       }
       case CANCEL -> cancel(move.get(), set);
       case END -> {
-        patches.annotate(set, RecordedMove.of(set).orElseThrow().ended(set));
+        patches.annotate(
+            set, RecordedMove.of(set).orElseThrow().ended(reader.read(set, move.get().ordinal())));
         moved.add(move.get().pod());
         yield new StepResult.Applied(SpreadMessages.ended(move.get(), set));
       }
@@ -332,7 +333,8 @@ public final class SpreadProcedure implements SetProcedure {
   }
 
   private StepResult cancel(Move move, ObservedSet set) {
-    patches.annotate(set, RecordedMove.of(set).orElseThrow().cancelled(set));
+    patches.annotate(
+        set, RecordedMove.of(set).orElseThrow().cancelled(reader.read(set, move.ordinal())));
     replacements.remove(move);
     if (begun.contains(move) && VoteHold.isOn(set, move.ordinal())) {
       ruledOut.put(move, SpreadReason.VOTE_RETURNED.with(move.pod()));

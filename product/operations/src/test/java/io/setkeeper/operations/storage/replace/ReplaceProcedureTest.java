@@ -1,6 +1,7 @@
 package io.setkeeper.operations.storage.replace;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.setkeeper.core.backup.SeedReport;
 import io.setkeeper.core.diagnostic.DataFault;
@@ -9,8 +10,11 @@ import io.setkeeper.core.maintenance.MaintenanceReason;
 import io.setkeeper.core.maintenance.MaintenanceState.RebuildStage;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.storage.ReplacePlanReason;
+import io.setkeeper.core.plan.storage.ReplaceState.Stage;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.SiteRole;
+import io.setkeeper.engine.AnnotationPatch;
+import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.Operation;
 import io.setkeeper.engine.OperationReason;
 import io.setkeeper.engine.Plan;
@@ -23,6 +27,7 @@ import io.setkeeper.engine.StepResult;
 import io.setkeeper.engine.ToleranceReason;
 import io.setkeeper.kubernetes.exit.ExitReason;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.ExpandedStorage;
 import io.setkeeper.operations.storage.resize.VolumeReason;
 import io.setkeeper.status.MemberSync;
@@ -37,6 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 class ReplaceProcedureTest {
   private static final String MEMBER = "setkeeper.io/member-2";
@@ -237,6 +243,43 @@ class ReplaceProcedureTest {
           .isEqualTo(new StepResult.Blocked(OperationReason.TAKEN_BACK.with(), true, List.of()));
     }
     assertThat(fixture.requests("DELETE")).isEmpty();
+  }
+
+  @Test
+  void aVoteThatIsGivenBackBetweenTheReadAndTheDeletionKeepsTheVolume() {
+    ReplaceProcedure procedure = procedure(false);
+    procedure.step(set.read());
+    ObservedSet beforeTheReset = set.read();
+    patches.annotate(beforeTheReset, AnnotationPatch.remove(MEMBER));
+
+    assertThatThrownBy(() -> procedure.step(beforeTheReset))
+        .isInstanceOfSatisfying(ApiException.class, it -> assertThat(it.isConflict()).isTrue());
+    assertThat(fixture.requests("DELETE")).isEmpty();
+  }
+
+  @Test
+  void aRebuildWithACondemnedPvcCanNoLongerBeCancelled() {
+    fixture.api().forbidding("DELETE " + DeadNodeSet.PVC, "not yet");
+    ReplaceProcedure rebuild = rebuild("pod-2");
+    rebuild.step(set.read());
+    assertThatThrownBy(() -> rebuild.step(set.read())).isInstanceOf(ApiException.class);
+    set.annotations.remove(MEMBER);
+
+    List<JsonNode> pvcs = List.of(fixture.objects().get(DeadNodeSet.PVC));
+    assertThat(new RebuildAnnotations(set.read(), 2).stage(pvcs))
+        .isEqualTo(RebuildStage.VOLUME_DELETED);
+    assertThat(MemberObjects.among(set.read(), 2, pvcs).stage()).isEqualTo(Stage.BEGUN);
+  }
+
+  @Test
+  void theVoteIsNotReturnedWhileAnotherCommandMayDeleteTheNewPvc() {
+    set.annotations
+        .put(Annotations.HELD_MEMBER + 2, "none")
+        .put(Annotations.REPLACED_MEMBER + 2, "an-earlier-claim")
+        .put(Annotations.CONDEMNED_PVCS + 2, "old-claim");
+
+    List<JsonNode> pvcs = List.of(fixture.objects().get(DeadNodeSet.PVC));
+    assertThat(MemberObjects.among(set.read(), 2, pvcs).stage()).isEqualTo(Stage.BEGUN);
   }
 
   @Test

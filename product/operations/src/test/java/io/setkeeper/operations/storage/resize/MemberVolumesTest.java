@@ -2,11 +2,19 @@ package io.setkeeper.operations.storage.resize;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.plan.Next;
+import io.setkeeper.core.plan.SetState;
+import io.setkeeper.core.plan.storage.Resize;
 import io.setkeeper.core.plan.storage.ResizeState;
+import io.setkeeper.core.plan.storage.ResizeStep;
+import io.setkeeper.core.state.Member;
+import io.setkeeper.engine.FakeSet;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,6 +53,47 @@ class MemberVolumesTest {
         .hasMinutes(2);
     assertThat(replica("Running", "11:59", Map.of("data-db-0", GROWN)).fileSystemPending())
         .isZero();
+  }
+
+  /** Three members whose volumes have the wanted size. A command has taken the vote of db-2. */
+  private static MemberVolumes withHold(String annotation, String value) {
+    String annotations =
+        Json.object().put(Annotations.HELD_MEMBER + 2, "none").put(annotation, value).toString();
+    List<Member> members = new ArrayList<>(FakeSet.voters(2));
+    members.add(Member.newcomer(2, FakeSet.host(2)));
+    MemberVolumes volumes =
+        AnySet.volumes(
+            AnySet.of(members, annotations),
+            new DesiredVolume("data", Quantity.parse("100Gi").orElseThrow(), Optional.empty()));
+    volumes.pvc(2).orElseThrow().withObject("/metadata").put("uid", "claim-2");
+    return volumes;
+  }
+
+  @Test
+  void noResizeReturnsTheVoteOfAMemberWhileItsCondemnedPvcExists() {
+    MemberVolumes volumes = withHold(Annotations.CONDEMNED_PVCS + 2, "claim-2");
+
+    assertThat(Resize.growing(true, volumes.growing())).isEmpty();
+    assertThat(Resize.renewing(true, volumes.renewing()))
+        .containsExactly(new ResizeStep.RenewVolume(2), new ResizeStep.ReturnVote(2));
+  }
+
+  @Test
+  void theVoteReturnsWhenTheCondemnedPvcIsGone() {
+    MemberVolumes volumes = withHold(Annotations.CONDEMNED_PVCS + 2, "an-earlier-claim");
+
+    assertThat(Resize.renewing(true, volumes.renewing()))
+        .containsExactly(new ResizeStep.ReturnVote(2));
+  }
+
+  @Test
+  void aHoldThatSomebodyHasResetIsWrittenAgainBeforeTheVolumeIsDeleted() {
+    MemberVolumes volumes = withHold(Annotations.MEMBER + 2, "{}");
+    List<ResizeStep> left = Resize.renewing(true, volumes.renewing(_ -> false));
+    SetState healthy = new SetState(Optional.empty(), Optional.empty(), Optional.empty());
+
+    assertThat(Resize.next(healthy, left, volumes.forPlan(NOW)))
+        .isEqualTo(new Next.Do<>(new ResizeStep.TakeVote(2)));
   }
 
   @Test

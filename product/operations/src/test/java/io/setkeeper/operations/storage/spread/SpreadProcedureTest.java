@@ -19,7 +19,10 @@ import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.MaintenanceAnnotations;
 import io.setkeeper.operations.inventory.OperationInventory;
+import io.setkeeper.operations.storage.replace.MemberObjects;
+import io.setkeeper.operations.storage.replace.MemberReader;
 import io.setkeeper.operations.storage.resize.PvcDeletion;
+import io.setkeeper.operations.storage.resize.VoteHold;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -263,8 +266,27 @@ class SpreadProcedureTest {
     ObservedSet seen = set.read();
     Json.with(seen.statefulSet(), "spec").put("replicas", 2);
 
-    assertThat(RecordedMove.of(seen).orElseThrow().ended(seen).values())
+    assertThat(RecordedMove.of(seen).orElseThrow().ended(member(seen)).values())
         .containsEntry(RECORD, Optional.empty());
+  }
+
+  @Test
+  void aCancelledMoveLeavesTheHoldOfAMemberWhosePvcIsCondemned() {
+    interruptOnceTheVoteIsHeld();
+    ObservedSet seen = set.read();
+    RecordedMove recorded = RecordedMove.of(seen).orElseThrow();
+    int ordinal = recorded.move().ordinal();
+    assertThat(recorded.cancelled(member(seen)).values())
+        .containsKey(Annotations.HELD_MEMBER + ordinal);
+
+    fixture.patches().annotate(seen, VoteHold.condemning(ordinal, member(seen).pvcs()));
+
+    assertThat(recorded.cancelled(member(set.read())).values()).containsOnlyKeys(RECORD);
+  }
+
+  private MemberObjects member(ObservedSet seen) {
+    return new MemberReader(fixture.kube(), "shop")
+        .read(seen, RecordedMove.of(seen).orElseThrow().move().ordinal());
   }
 
   @Test
