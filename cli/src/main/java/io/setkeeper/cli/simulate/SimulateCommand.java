@@ -4,9 +4,14 @@ import io.setkeeper.cli.option.FormatOption;
 import io.setkeeper.cli.option.Streams;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.simulator.run.Campaign;
+import io.setkeeper.system.ShutdownSignal;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -26,9 +31,13 @@ import picocli.CommandLine.Option;
       "0:every invariant held, and every expected situation was reached",
       "1:a seed violated an invariant, and the command to repeat it is printed; or no seed reached"
           + " an expected situation",
-      "2:wrong arguments"
+      "2:wrong arguments",
+      "130:stopped by Ctrl-C, or 143 by SIGTERM; the results so far are printed"
     })
 public final class SimulateCommand implements Callable<Integer> {
+  /** How long the seeds in progress may take after a signal. */
+  private static final long LAST_SEEDS_SECONDS = 60;
+
   @Mixin private Streams streams = new Streams();
 
   @Option(
@@ -75,15 +84,34 @@ public final class SimulateCommand implements Callable<Integer> {
 
   @Mixin private FormatOption format = new FormatOption();
 
+  /**
+   * After a signal, the process waits until the results so far are printed, and then exits with the
+   * signal's code.
+   */
   @Override
   public Integer call() throws InterruptedException {
+    AtomicBoolean isStopped = new AtomicBoolean();
+    CompletableFuture<Boolean> printed = new CompletableFuture<>();
+    Runnable stop =
+        () -> {
+          isStopped.set(true);
+          printed.completeOnTimeout(false, LAST_SEEDS_SECONDS, TimeUnit.SECONDS).join();
+        };
+    try (ShutdownSignal.Action _ = ShutdownSignal.then("stop", stop)) {
+      return simulate(isStopped::get);
+    } finally {
+      printed.complete(true);
+    }
+  }
+
+  private int simulate(BooleanSupplier isStopped) throws InterruptedException {
     if (mutants) {
       refuseWithMutants();
-      return Mutants.run(format.isJson(), streams.out());
+      return Mutants.run(format.isJson(), streams.out(), isStopped);
     }
     SimulationRequest order =
         SimulationRequest.of(seeds, firstSeed(), minutes, trace, report, format.isJson());
-    return SimulationRun.run(order, streams.out());
+    return SimulationRun.run(order, streams.out(), isStopped);
   }
 
   private Optional<Long> firstSeed() {

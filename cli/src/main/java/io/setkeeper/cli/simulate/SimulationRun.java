@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -22,15 +23,17 @@ final class SimulationRun {
   /**
    * Runs a campaign. A seed that is printed or drawn is the one that failed, or else the first.
    *
+   * @param isStopped whether a signal has come
    * @return the exit code
    */
-  static int run(SimulationRequest order, PrintWriter out) throws InterruptedException {
+  static int run(SimulationRequest order, PrintWriter out, BooleanSupplier isStopped)
+      throws InterruptedException {
     Campaign campaign = order.campaign();
     CampaignProgress progress = new CampaignProgress(out, campaign);
     if (!order.json()) {
       out.println("Seeds from %d on".formatted(order.first()));
     }
-    Campaign.Report report = campaign.run(order.json() ? _ -> {} : progress::ran);
+    Campaign.Report report = campaign.run(order.json() ? _ -> {} : progress::ran, isStopped);
     progress.end();
     long shown = report.failure().map(Result::seed).orElse(order.first());
     if (order.trace() || order.report().isPresent()) {
@@ -43,7 +46,7 @@ final class SimulationRun {
     if (order.json()) {
       out.println(json(campaign, report).toPrettyString());
     } else {
-      lines(report).forEach(out::println);
+      lines(campaign, report).forEach(out::println);
       order
           .report()
           .ifPresent(file -> out.println("Seed %d is drawn in %s".formatted(shown, file)));
@@ -57,6 +60,7 @@ final class SimulationRun {
     json.put("first", campaign.first());
     json.put("seeds", report.run());
     json.put("passed", report.passed());
+    json.put("stopped", report.isStopped());
     json.put("millis", report.took().toMillis());
     json.put("seedsPerSecond", report.pace());
     ObjectNode reached = json.putObject("reached");
@@ -76,7 +80,7 @@ final class SimulationRun {
   }
 
   /** The lines: the situations that were reached, the speed, and the failure. */
-  static List<String> lines(Campaign.Report report) {
+  static List<String> lines(Campaign campaign, Campaign.Report report) {
     List<String> lines = new ArrayList<>(reached(report));
     lines.add("");
     lines.add(
@@ -97,8 +101,14 @@ final class SimulationRun {
               lines.add("To reproduce: " + Campaign.replay(result.seed()));
             });
     report.missing().forEach(mark -> lines.add("NOT REACHED by any seed: " + mark));
-    if (report.passed()) {
-      lines.add("No invariant was violated.");
+    if (report.isStopped()) {
+      lines.add(
+          "STOPPED by a signal. The first seed was %d, and the next one would be %d."
+              .formatted(campaign.first(), campaign.first() + report.run()));
+    }
+    if (report.failure().isEmpty() && report.missing().isEmpty()) {
+      lines.add(
+          report.isStopped() ? "No invariant was violated so far." : "No invariant was violated.");
     }
     return List.copyOf(lines);
   }

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SimulationRunTest {
+  private static final Campaign CAMPAIGN = new Campaign(1, 2_000);
   private static final Result VIOLATING =
       new Result(
           37,
@@ -38,12 +39,12 @@ class SimulationRunTest {
 
   private static Campaign.Report report(Optional<Result> failure, List<String> missing) {
     return new Campaign.Report(
-        2_000, failure, Map.of("rule whole", 1_990L), missing, Duration.ofSeconds(4));
+        2_000, failure, Map.of("rule whole", 1_990L), missing, Duration.ofSeconds(4), false);
   }
 
   @Test
   void aCampaignEndsWithTheReachedSituationsAndItsSpeed() {
-    assertThat(SimulationRun.lines(report(Optional.empty(), List.of())))
+    assertThat(SimulationRun.lines(CAMPAIGN, report(Optional.empty(), List.of())))
         .containsExactly(
             "REACHED      IN SEEDS",
             "rule whole   1,990",
@@ -54,7 +55,7 @@ class SimulationRunTest {
 
   @Test
   void aFailingSeedIsNamedWithTheCommandThatRunsItAgain() {
-    assertThat(SimulationRun.lines(report(Optional.of(VIOLATING), List.of())))
+    assertThat(SimulationRun.lines(CAMPAIGN, report(Optional.of(VIOLATING), List.of())))
         .contains("To reproduce: ./setkeeper simulate --seeds 1 --seed 37 --trace")
         .anySatisfy(line -> assertThat(line).startsWith("VIOLATION in seed 37: ").contains("two"))
         .doesNotContain("No invariant was violated.");
@@ -62,7 +63,7 @@ class SimulationRunTest {
 
   @Test
   void situationsThatNoSeedReachedAreNamed() {
-    assertThat(SimulationRun.lines(report(Optional.empty(), List.of("rule paused"))))
+    assertThat(SimulationRun.lines(CAMPAIGN, report(Optional.empty(), List.of("rule paused"))))
         .contains("rule paused   NONE", "NOT REACHED by any seed: rule paused");
   }
 
@@ -80,10 +81,9 @@ class SimulationRunTest {
 
   @Test
   void jsonHasTheSameFacts() {
-    assertThat(
-            SimulationRun.json(new Campaign(1, 2_000), report(Optional.of(VIOLATING), List.of()))
-                .toString())
-        .startsWith("{\"first\":1,\"seeds\":2000,\"passed\":false,\"millis\":4000,")
+    assertThat(SimulationRun.json(CAMPAIGN, report(Optional.of(VIOLATING), List.of())).toString())
+        .startsWith(
+            "{\"first\":1,\"seeds\":2000,\"passed\":false,\"stopped\":false,\"millis\":4000,")
         .contains("\"reached\":{\"rule whole\":1990}", "\"failure\":{\"seed\":37,");
   }
 

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.ResourceBundle;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 
 /** The search for a seed that detects a mutant. */
 public final class Mutation {
@@ -29,11 +30,16 @@ public final class Mutation {
    */
   public record Verdict(Mutant mutant, Optional<Result> caught, long run) {}
 
-  /** Tries the seed that has detected the mutant before, and searches if it no longer does. */
-  public static Verdict check(Mutant mutant) throws InterruptedException {
+  /**
+   * Tries the seed that has detected the mutant before, and searches if it no longer does.
+   *
+   * @param isStopped whether the search is to end early
+   */
+  public static Verdict check(Mutant mutant, BooleanSupplier isStopped)
+      throws InterruptedException {
     Optional<Result> caught =
         knownSeed(mutant).map(seed -> run(mutant, seed)).filter(result -> isCaught(mutant, result));
-    return caught.isPresent() ? new Verdict(mutant, caught, 1) : search(mutant);
+    return caught.isPresent() ? new Verdict(mutant, caught, 1) : search(mutant, isStopped);
   }
 
   private static Optional<Long> knownSeed(Mutant mutant) {
@@ -44,7 +50,8 @@ public final class Mutation {
   }
 
   /** Runs seeds from 1 on every core, until one detects the mutant. */
-  private static Verdict search(Mutant mutant) throws InterruptedException {
+  private static Verdict search(Mutant mutant, BooleanSupplier isStopped)
+      throws InterruptedException {
     AtomicLong next = new AtomicLong(1);
     AtomicLong run = new AtomicLong();
     AtomicReference<Optional<Result>> caught = new AtomicReference<>(Optional.empty());
@@ -56,7 +63,9 @@ public final class Mutation {
               .start(
                   () -> {
                     long seed;
-                    while (caught.get().isEmpty() && (seed = next.getAndIncrement()) <= SEEDS) {
+                    while (caught.get().isEmpty()
+                        && !isStopped.getAsBoolean()
+                        && (seed = next.getAndIncrement()) <= SEEDS) {
                       Result result = run(mutant, seed);
                       run.incrementAndGet();
                       if (isCaught(mutant, result)) {

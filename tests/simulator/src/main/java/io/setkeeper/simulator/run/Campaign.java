@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -47,23 +48,25 @@ public record Campaign(
    * @param failure the run with the lowest seed that violated an invariant
    * @param marks the number of seeds that reached each mark
    * @param missing the expected marks that no seed reached; empty for fewer than {@link #ENOUGH}
-   *     seeds
+   *     seeds, and if it was stopped
    * @param took the real time that it took
+   * @param isStopped whether it was stopped before its end
    */
   public record Report(
       long run,
       Optional<Result> failure,
       Map<String, Long> marks,
       List<String> missing,
-      Duration took) {
+      Duration took,
+      boolean isStopped) {
     public Report {
       marks = Map.copyOf(marks);
       missing = List.copyOf(missing);
     }
 
-    /** Returns whether no invariant was violated and no expected mark is missing. */
+    /** Returns whether it ran to its end, without a violation or a missing mark. */
     public boolean passed() {
-      return failure.isEmpty() && missing.isEmpty();
+      return failure.isEmpty() && missing.isEmpty() && !isStopped;
     }
 
     /** Returns the seeds per second. */
@@ -81,9 +84,11 @@ public record Campaign(
    * Runs the campaign on every core.
    *
    * @param progress receives the number of seeds that were run, after each seed, from any thread
+   * @param isStopped whether no further seed is to be started. Those in progress are finished
    */
-  public Report run(Consumer<Long> progress) throws InterruptedException {
-    return new Running(this, progress).run();
+  public Report run(Consumer<Long> progress, BooleanSupplier isStopped)
+      throws InterruptedException {
+    return new Running(this, progress, isStopped).run();
   }
 
   /** The first seed of a campaign with two sites: a new one, unless a number is given. */
@@ -109,6 +114,7 @@ public record Campaign(
   private static final class Running {
     private final Campaign campaign;
     private final Consumer<Long> progress;
+    private final BooleanSupplier isStopped;
     private final AtomicLong next;
     private final AtomicBoolean failed = new AtomicBoolean();
     private final Map<String, Long> marks = new TreeMap<>();
@@ -117,7 +123,8 @@ public record Campaign(
     private final long began = System.nanoTime();
     private long run;
 
-    Running(Campaign campaign, Consumer<Long> progress) {
+    Running(Campaign campaign, Consumer<Long> progress, BooleanSupplier isStopped) {
+      this.isStopped = isStopped;
       this.campaign = campaign;
       this.progress = progress;
       this.next = new AtomicLong(campaign.first());
@@ -134,15 +141,17 @@ public record Campaign(
       if (!broken.isEmpty()) {
         throw broken.getFirst();
       }
+      boolean isCutShort = isStopped.getAsBoolean() && run < campaign.seeds();
       List<String> missing =
-          run < ENOUGH
+          run < ENOUGH || isCutShort
               ? List.of()
               : campaign.expectedMarks().stream().filter(mark -> !marks.containsKey(mark)).toList();
-      return new Report(run, failure, marks, missing, Duration.ofNanos(System.nanoTime() - began));
+      return new Report(
+          run, failure, marks, missing, Duration.ofNanos(System.nanoTime() - began), isCutShort);
     }
 
     private void work() {
-      while (!failed.get() && !isOver()) {
+      while (!failed.get() && !isOver() && !isStopped.getAsBoolean()) {
         long seed = next.getAndIncrement();
         if (seed >= campaign.first() + campaign.seeds()) {
           return;
