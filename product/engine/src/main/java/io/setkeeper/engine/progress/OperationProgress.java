@@ -67,12 +67,7 @@ public record OperationProgress(
 
   /** Whether another operation has to wait for this one, apart from a cluster hold. */
   public boolean blocks(OperationKind other) {
-    return switch (other.conflictWith(kind)) {
-      case NONE, WHILE_HELD -> false;
-      case DURING_STEP -> isRunning();
-      case UNTIL_SETTLED -> !isSettled;
-      case UNTIL_FINISHED -> true;
-    };
+    return other.conflictWith(kind).blocks(isRunning(), isSettled);
   }
 
   /** The same, when it only awaits a person's decision. */

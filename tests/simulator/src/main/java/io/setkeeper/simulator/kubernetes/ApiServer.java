@@ -33,6 +33,7 @@ public final class ApiServer {
   private long downSince;
   private long upSince = Long.MIN_VALUE;
   private long revision = 1;
+  private long statefulSetVersion;
 
   private record Wanted(long since, StatefulSetView.Known statefulSet) {}
 
@@ -115,11 +116,24 @@ public final class ApiServer {
         .anyMatch(it -> it.statefulSet().annotations().join().phase().filter(phase).isPresent());
   }
 
+  /** The {@code resourceVersion} of the StatefulSet. */
+  public long statefulSetVersion() {
+    return statefulSetVersion;
+  }
+
+  /** Notes a change of the StatefulSet that no sidecar reads, such as one of its status. */
+  public void touchStatefulSet() {
+    statefulSetVersion++;
+  }
+
   /** Changes the StatefulSet as a user does. */
   public void order(String what, UnaryOperator<StatefulSetView.Known> change) {
     StatefulSetView.Known changed = change.apply(state.statefulSet());
     trace.add(timeline.now(), LANE, Trace.Kind.ORDER, what);
     history.add(new Wanted(timeline.now(), changed));
+    if (!changed.equals(state.statefulSet())) {
+      touchStatefulSet();
+    }
     change(state.with(changed));
   }
 

@@ -323,6 +323,7 @@ public final class Nodes {
    */
   public int rollOut() {
     template++;
+    api.touchStatefulSet();
     api.change(api.state());
     return template;
   }
@@ -401,6 +402,11 @@ public final class Nodes {
   public boolean arePodsChanging() {
     return pods.values().stream()
         .anyMatch(pod -> pod.seeding || pod.terminating() || pod.template() < template);
+  }
+
+  /** Returns whether a pod has an older template. */
+  public boolean isRollingOut() {
+    return pods.values().stream().anyMatch(pod -> pod.template() < template);
   }
 
   boolean isOutdated(String name) {

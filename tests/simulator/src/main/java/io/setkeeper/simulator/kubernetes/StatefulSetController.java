@@ -1,5 +1,6 @@
 package io.setkeeper.simulator.kubernetes;
 
+import io.setkeeper.core.plan.StuckPod;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.simulator.time.SeededRandom;
@@ -21,6 +22,9 @@ final class StatefulSetController {
   private final SeededRandom random;
   private final boolean ordered;
   private boolean due;
+  private Status status = new Status(0, 0, 0);
+
+  private record Status(int replicas, int readyReplicas, int updatedReplicas) {}
 
   StatefulSetController(
       ApiServer api, Nodes nodes, VirtualTime timeline, SeededRandom random, boolean ordered) {
@@ -45,6 +49,23 @@ final class StatefulSetController {
     StatefulSetView.Known set = api.state().statefulSet();
     if (api.isUp() && !set.deleting() && replicate(set) && condemn(set)) {
       roll(set);
+    }
+    if (api.isUp()) {
+      writeStatus();
+    }
+  }
+
+  private void writeStatus() {
+    int ready = 0;
+    int updated = 0;
+    for (PodRun pod : nodes.pods()) {
+      ready += pod.ready() ? 1 : 0;
+      updated += !pod.terminating() && nodes.templateOf(pod) == StuckPod.Template.PRESENT ? 1 : 0;
+    }
+    Status now = new Status(nodes.pods().size(), ready, updated);
+    if (!now.equals(status)) {
+      status = now;
+      api.touchStatefulSet();
     }
   }
 

@@ -153,6 +153,7 @@ public final class ExpectedMarks {
     marks.addAll(List.of(USER_UPDATED, USER_DROPPED));
     STALL_STEPS.forEach(step -> marks.add(stall(step)));
     marks.add(WRITES_RESUME);
+    marks.addAll(CommandMarks.all());
     marks.addAll(ShardingMarks.all());
     marks.addAll(MigrationMarks.all());
     marks.addAll(SeedingMarks.all());

@@ -10,7 +10,7 @@ import io.setkeeper.simulator.fault.Faults;
 import io.setkeeper.simulator.fault.SourceFaults;
 import io.setkeeper.simulator.keeper.PlanMutation;
 import io.setkeeper.simulator.mark.MigrationMarks;
-import io.setkeeper.simulator.plan.Command;
+import io.setkeeper.simulator.plan.Commands;
 import io.setkeeper.simulator.plan.Migrating;
 import io.setkeeper.simulator.time.SeededRandom;
 import java.util.ArrayList;
@@ -39,7 +39,7 @@ public final class MigrationRun {
   private final SeededRandom random;
   private final Optional<SourceAutomation> automation;
   private final Migrating task;
-  private final Command command;
+  private final Commands commands;
 
   /**
    * @param cluster has a StatefulSet without replicas
@@ -59,8 +59,9 @@ public final class MigrationRun {
     this.task =
         new Migrating(
             cluster, random.split(), () -> automation.filter(SourceAutomation::runs).isEmpty());
-    this.command =
-        Command.migrate(task, cluster, random.split(), mutation, START + random.between(1, 15_000));
+    this.commands =
+        Commands.migrating(
+            task, cluster, random.split(), mutation, START + random.between(1, 15_000));
     cluster.after(START, this::join);
   }
 
@@ -130,8 +131,7 @@ public final class MigrationRun {
     faults.end();
     ofSource.end();
     automation.ifPresent(SourceAutomation::stop);
-    command.end();
-    return true;
+    return commands.end();
   }
 
   private boolean pass(long millis) {

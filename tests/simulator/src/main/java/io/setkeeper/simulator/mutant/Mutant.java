@@ -3,6 +3,7 @@ package io.setkeeper.simulator.mutant;
 import io.setkeeper.core.decision.Action;
 import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.Policy;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.core.plan.AuthStep;
 import io.setkeeper.core.plan.CertificateStep;
@@ -39,14 +40,18 @@ import io.setkeeper.simulator.keeper.KeeperMutation;
 import io.setkeeper.simulator.keeper.PlanMutation;
 import io.setkeeper.simulator.keeper.SeedFlaw;
 import io.setkeeper.simulator.kubernetes.Names;
+import io.setkeeper.simulator.plan.Write;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -379,6 +384,28 @@ public enum Mutant implements KeeperMutation {
       "replaces a member without taking its vote",
       "voters-keep-their-volumes",
       PlanMutation.skipping(ReplaceStep.TAKE_VOTE::equals)),
+  WRITES_UNCONDITIONALLY(
+      "names no resourceVersion in its writes",
+      "voters-keep-their-volumes",
+      PlanMutation.skipping(Write.Precondition.RESOURCE_VERSION::equals)),
+  DELETES_UNANNOUNCED(
+      "deletes a PVC without condemning it first",
+      "voters-keep-their-volumes",
+      PlanMutation.skipping(Annotations.CONDEMNED_PVCS::equals)),
+  IGNORES_CONDEMNED_PVCS(
+      "gives a vote to a member whose PVC is condemned",
+      "voters-keep-their-volumes",
+      s ->
+          SnapshotChanges.statefulSet(
+              s, StatefulSetEdits.annotate(it -> it.withCondemned(Set.of())))),
+  PROMOTES_A_TERMINATING_POD(
+      "gives a vote to a member whose pod is terminating",
+      "deleted-volumes-get-no-vote",
+      (s, d) -> promoting(s, d, Pod::terminating)),
+  PROMOTES_A_REPLACED_POD(
+      "gives a new pod a vote by the last heartbeat of the former mongod",
+      "deleted-volumes-get-no-vote",
+      (s, d) -> promoting(s, d, pod -> !pod.terminating())),
 
   SEEDS_A_VOTER(
       "seeds a member that still has its vote",
@@ -786,6 +813,22 @@ public enum Mutant implements KeeperMutation {
   @Override
   public Decision decides(Snapshot snapshot, Decision decision) {
     return decides.instead(snapshot, decision);
+  }
+
+  /** Gives the vote that would be due if no such pod were being replaced. */
+  private static Decision promoting(Snapshot s, Decision decision, Predicate<Pod> isOverlooked) {
+    Optional<Member> waiting = SnapshotChanges.primary(s).flatMap(Mutant::caughtUpWithoutVote);
+    Optional<Pod> pod = waiting.flatMap(it -> s.pod(it.host())).filter(isOverlooked);
+    if (pod.isEmpty() || !(s.record() instanceof PersistedState.Initiated record)) {
+      return decision;
+    }
+    Snapshot seen =
+        SnapshotChanges.pods(s, it -> it.equals(pod.get()) ? it.withGrace(Optional.empty()) : it)
+            .withRecord(record.returned(pod.get().name()));
+    Decision instead = Reconciler.decide(seen, Policy.of(Names.SET), Instant.EPOCH);
+    return instead.reason().what().equals("Giving %s its vote".formatted(pod.get().name()))
+        ? instead
+        : decision;
   }
 
   private static PersistedState alone(PersistedState.Initiated record, String self) {

@@ -5,6 +5,7 @@ import io.setkeeper.core.plan.CertificateState;
 import io.setkeeper.core.plan.CertificateState.Trust;
 import io.setkeeper.core.plan.CertificateStep;
 import io.setkeeper.core.plan.Next;
+import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.core.plan.SecretRotation;
 import io.setkeeper.core.plan.SetState;
 import io.setkeeper.simulator.cluster.SimulatedCluster;
@@ -18,11 +19,16 @@ record CaChange(SimulatedCluster cluster, MemberAccess access) implements Task<C
   private static final String NEW = "new";
 
   @Override
+  public OperationKind kind() {
+    return OperationKind.CA_ROTATION;
+  }
+
+  @Override
   public List<CertificateStep> left(SetState set) {
     return CertificateRotation.steps(
         new CertificateState(
             trust(),
-            CertificateRotation.isTrustRead(access.template().mark(), caHash(), trust()),
+            CertificateRotation.isTrustRead(access.template().caMark(), caHash(), trust()),
             access.files().issuer().equals(NEW),
             cluster.nodes().pods().stream()
                 .allMatch(pod -> access.readBy(pod).issuer().equals(NEW)),
@@ -35,18 +41,19 @@ record CaChange(SimulatedCluster cluster, MemberAccess access) implements Task<C
   }
 
   @Override
-  public void begin(CertificateStep step) {
-    switch (step) {
-      case ADD_CA -> write(access.files().issuer(), Set.of(FORMER, NEW));
-      case WRITE_CERTIFICATE -> {
-        write(NEW, access.files().trusted());
-        cluster.marks().reached(ExpectedMarks.CA_CHANGED);
-      }
-      case REMOVE_FORMER_CA -> write(access.files().issuer(), Set.of(NEW));
-      case REPLACE_PODS ->
-          access.replacePods(CertificateRotation.mark(caHash(), access.files().issuer()));
+  public Write write(CertificateStep step) {
+    MemberAccess.Files read = access.files();
+    String mark = CertificateRotation.mark(caHash(), read.issuer());
+    return switch (step) {
+      case ADD_CA -> access.write(read.issuer(), Set.of(FORMER, NEW));
+      case WRITE_CERTIFICATE ->
+          access
+              .write(NEW, read.trusted())
+              .and(() -> cluster.marks().reached(ExpectedMarks.CA_CHANGED));
+      case REMOVE_FORMER_CA -> access.write(read.issuer(), Set.of(NEW));
+      case REPLACE_PODS -> access.replacePods(it -> it.withCaMark(mark));
       case LOAD -> throw new IllegalStateException("no sidecar loads a certificate of another CA");
-    }
+    };
   }
 
   private Trust trust() {
@@ -57,9 +64,5 @@ record CaChange(SimulatedCluster cluster, MemberAccess access) implements Task<C
   /** The names of the CAs stand for the hash of their file. */
   private String caHash() {
     return String.join("+", access.files().trusted().stream().sorted().toList());
-  }
-
-  private void write(String issuer, Set<String> trusted) {
-    access.write(new MemberAccess.Files(access.files().keys(), issuer, trusted));
   }
 }

@@ -13,18 +13,20 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /**
- * What the mongods need to accept each other: the files of a Secret, and TLS and authentication in
- * the pod template. A mongod reads both when it starts. A new pod gets the present files. In a pod
- * that exists, the kubelet may not have updated them yet.
+ * What the mongods need to accept each other: the files of two Secrets, and TLS and authentication
+ * in the pod template. A mongod reads both when it starts. A new pod gets the present files. In a
+ * pod that exists, the kubelet may not have updated them yet.
  *
  * <p>The invariant {@code members-accept-each-other} holds if each mongod that starts and each one
- * that runs accept each other.
+ * that runs accept each other. {@code sidecars-can-log-in} holds if the Secret and its user exist
+ * when a pod starts whose sidecar logs in.
  */
 final class MemberAccess implements PodEvents {
   /**
-   * The files of the Secret.
+   * The files of the Secrets.
    *
    * @param issuer the CA that has signed the members' certificate
    * @param trusted the CAs in the CA's file
@@ -40,15 +42,24 @@ final class MemberAccess implements PodEvents {
   /**
    * The parts of a pod template that the plans change.
    *
-   * @param mark the annotation that shows with which files the pods were started
+   * @param keyMark the annotation that shows with which key file the pods were started
+   * @param caMark the same for the certificates
    */
-  record Template(TlsUse tls, AuthMode auth, String mark) {
+  record Template(TlsUse tls, AuthMode auth, String keyMark, String caMark) {
     Template with(TlsUse other) {
-      return new Template(other, auth, mark);
+      return new Template(other, auth, keyMark, caMark);
     }
 
     Template with(AuthMode other) {
-      return new Template(tls, other, mark);
+      return new Template(tls, other, keyMark, caMark);
+    }
+
+    Template withKeyMark(String other) {
+      return new Template(tls, auth, other, caMark);
+    }
+
+    Template withCaMark(String other) {
+      return new Template(tls, auth, keyMark, other);
     }
 
     /** Whether its mongod requires a key that the other one lacks. */
@@ -62,11 +73,19 @@ final class MemberAccess implements PodEvents {
   private final TreeMap<Integer, Template> templates = new TreeMap<>();
   private final Map<String, Files> readByPod = new HashMap<>();
   private Files files = Files.FIRST;
+  private int keyVersion;
+  private int certificateVersion;
+
+  /** Whether the Secret with the sidecars' credentials exists. */
+  boolean hasCredentials;
+
+  /** Whether their user exists. */
+  boolean hasUser;
 
   MemberAccess(SimulatedCluster cluster, SeededRandom random) {
     this.cluster = cluster;
     this.random = random;
-    templates.put(0, new Template(TlsUse.of(TlsMode.DISABLED), AuthMode.OFF, ""));
+    templates.put(0, new Template(TlsUse.of(TlsMode.DISABLED), AuthMode.OFF, "", ""));
     cluster.nodes().observe(this);
   }
 
@@ -74,8 +93,19 @@ final class MemberAccess implements PodEvents {
     return files;
   }
 
-  void write(Files changed) {
-    files = changed;
+  /** A patch of the Secret with the key file (module operations, ObservedSecret). */
+  Write write(MemberKeys keys) {
+    return Write.naming(Write.Precondition.RESOURCE_VERSION, () -> keyVersion, () -> keyVersion++)
+        .and(() -> files = new Files(keys, files.issuer(), files.trusted()));
+  }
+
+  /** A patch of the Secret with the certificates. */
+  Write write(String issuer, Set<String> trusted) {
+    return Write.naming(
+            Write.Precondition.RESOURCE_VERSION,
+            () -> certificateVersion,
+            () -> certificateVersion++)
+        .and(() -> files = new Files(files.keys(), issuer, trusted));
   }
 
   Template template() {
@@ -86,13 +116,10 @@ final class MemberAccess implements PodEvents {
     return templates.floorEntry(pod.template()).getValue();
   }
 
-  /** Replaces the pods by those with another mark. */
-  void replacePods(String mark) {
-    replacePods(new Template(template().tls(), template().auth(), mark));
-  }
-
-  void replacePods(Template by) {
-    templates.put(cluster.nodes().rollOut(), by);
+  /** A patch of some fields of the pod template. */
+  Write replacePods(UnaryOperator<Template> patch) {
+    return Write.toStatefulSet(
+        cluster, () -> templates.put(cluster.nodes().rollOut(), patch.apply(template())));
   }
 
   /** The files that a pod's mongod has read. */
@@ -104,6 +131,12 @@ final class MemberAccess implements PodEvents {
   public void mongodStarts(PodRun pod) {
     if (!readByPod.containsKey(pod.uid()) || random.happens(0.5)) {
       readByPod.put(pod.uid(), files);
+    }
+    if (templateOf(pod).auth() != AuthMode.OFF && !hasUser) {
+      cluster.violates(
+          new Violation(
+              "sidecars-can-log-in",
+              "the user of the sidecar of %s does not exist".formatted(pod.name())));
     }
     cluster.nodes().pods().stream()
         .filter(other -> other.mongod().isPresent())

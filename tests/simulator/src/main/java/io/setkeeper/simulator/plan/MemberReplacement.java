@@ -1,6 +1,7 @@
 package io.setkeeper.simulator.plan;
 
 import io.setkeeper.core.plan.Next;
+import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.core.plan.SetState;
 import io.setkeeper.core.plan.storage.Replace;
 import io.setkeeper.core.plan.storage.ReplaceState;
@@ -15,49 +16,72 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Collectors;
 
 /**
- * The task of {@code setkeeper replace}. For most users, the member's machine has gone off. It may
- * come back at any step.
+ * The task of {@code setkeeper replace}, or of the CronJob's rebuild. For most users, the member's
+ * machine has gone off. It may come back at any step.
  */
 final class MemberReplacement implements Task<ReplaceStep> {
   private final SimulatedCluster cluster;
-  private final SeededRandom random;
   private final VolumeMoves moves;
+  private final SeededRandom random;
+  private final boolean isAutomatic;
   private OptionalInt chosen = OptionalInt.empty();
+  private boolean wasRenewed;
   private boolean hasEnded;
 
-  MemberReplacement(SimulatedCluster cluster, SeededRandom random) {
+  MemberReplacement(
+      SimulatedCluster cluster, VolumeMoves moves, SeededRandom random, boolean isAutomatic) {
     this.cluster = cluster;
+    this.moves = moves;
     this.random = random;
-    this.moves = new VolumeMoves(cluster);
+    this.isAutomatic = isAutomatic;
   }
 
   /** The replacement of a member that another task has chosen. */
-  static MemberReplacement of(SimulatedCluster cluster, int ordinal) {
-    MemberReplacement task = new MemberReplacement(cluster, cluster.random());
+  static MemberReplacement of(SimulatedCluster cluster, VolumeMoves moves, int ordinal) {
+    MemberReplacement task = new MemberReplacement(cluster, moves, cluster.random(), false);
     task.chosen = OptionalInt.of(ordinal);
     return task;
   }
 
-  /** Chooses the member, as soon as there is a set. */
+  @Override
+  public OperationKind kind() {
+    return isAutomatic ? OperationKind.MAINTENANCE : OperationKind.MEMBER_REPLACEMENT;
+  }
+
+  @Override
+  public boolean holdsVote() {
+    return !moves.held().isEmpty();
+  }
+
+  /** Chooses the member, as soon as there is a set. Many choose the one whose machine is off. */
   @Override
   public void actAsUser() {
-    if (chosen.isPresent() || hasEnded || cluster.primary().isEmpty()) {
+    List<PodRun> pods = List.copyOf(cluster.nodes().pods());
+    if (chosen.isPresent() || hasEnded || cluster.primary().isEmpty() || pods.isEmpty()) {
       return;
     }
-    PodRun pod = random.oneOf(List.copyOf(cluster.nodes().pods()));
+    Optional<PodRun> lost = pods.stream().filter(PodRun::lost).findFirst();
+    PodRun pod = lost.filter(_ -> random.happens(0.7)).orElseGet(() -> random.oneOf(pods));
     chosen = OptionalInt.of(pod.ordinal());
-    if (random.happens(0.7)) {
+    if (moves.hasFaults() && !isAutomatic && !pod.lost() && random.happens(0.7)) {
       cluster.nodes().powerOff(pod);
       cluster.after(random.between(5_000, 120_000), () -> cluster.nodes().powerOn(pod));
     }
   }
 
+  /** One call replaces the member once, also if another call makes the last step. */
   @Override
   public List<ReplaceStep> left(SetState set) {
-    boolean isWanted = chosen.stream().anyMatch(cluster.statefulSet()::wants);
-    return isWanted && !hasEnded ? Replace.left(state()) : List.of();
+    if (hasEnded || chosen.stream().noneMatch(cluster.statefulSet()::wants)) {
+      return List.of();
+    }
+    Stage stage = moves.stage(chosen.orElseThrow());
+    hasEnded = wasRenewed && stage == Stage.NOT_BEGUN;
+    wasRenewed = stage == Stage.RENEWED;
+    return hasEnded ? List.of() : Replace.left(state());
   }
 
   @Override
@@ -66,24 +90,23 @@ final class MemberReplacement implements Task<ReplaceStep> {
   }
 
   @Override
-  public void begin(ReplaceStep step) {
+  public Write write(ReplaceStep step) {
     int ordinal = chosen.orElseThrow();
-    switch (step) {
-      case TAKE_VOTE -> moves.takeVote(ordinal);
-      case DELETE_VOLUME -> moves.delete(ordinal);
-      case FORCE_DELETE_POD -> {
-        lostPod().ifPresent(cluster.nodes()::forceDelete);
-        cluster.marks().reached(ExpectedMarks.DEAD_MEMBER_REPLACED);
-      }
-      case RETURN_VOTE -> moves.returnVote(ordinal);
-      case END -> hasEnded = true;
-    }
+    return switch (step) {
+      case TAKE_VOTE -> moves.beginReplacement(ordinal);
+      case DELETE_VOLUME -> moves.deletion(ordinal);
+      case FORCE_DELETE_POD ->
+          Write.toPod(cluster, ordinal, cluster.nodes()::forceDelete)
+              .and(() -> cluster.marks().reached(ExpectedMarks.DEAD_MEMBER_REPLACED));
+      case RETURN_VOTE -> Write.toStatefulSet(cluster, () -> moves.returnVote(ordinal));
+      case END -> Write.toStatefulSet(cluster, () -> moves.endReplacement(ordinal));
+    };
   }
 
   @Override
   public void giveUp() {
     hasEnded = true;
-    moves.returnVotes();
+    moves.abandon();
   }
 
   /** A simulated pod always has its PVC. */
@@ -93,23 +116,9 @@ final class MemberReplacement implements Task<ReplaceStep> {
         new SetReader(cluster).snapshot(),
         ordinal,
         Names.pod(ordinal),
-        stage(ordinal),
-        moves.held(),
-        lostPod().isPresent(),
+        moves.stage(ordinal),
+        moves.held().stream().filter(cluster.statefulSet()::wants).collect(Collectors.toSet()),
+        cluster.nodes().pod(ordinal).filter(PodRun::lost).isPresent(),
         Duration.ZERO);
-  }
-
-  private Optional<PodRun> lostPod() {
-    return cluster.nodes().pod(chosen.orElseThrow()).filter(PodRun::lost);
-  }
-
-  private Stage stage(int ordinal) {
-    if (moves.isRenewed(ordinal)) {
-      return Stage.RENEWED;
-    }
-    if (moves.isDeleted(ordinal)) {
-      return Stage.DELETED;
-    }
-    return moves.held().contains(ordinal) ? Stage.BEGUN : Stage.NOT_BEGUN;
   }
 }

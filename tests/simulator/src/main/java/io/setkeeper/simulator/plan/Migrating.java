@@ -1,6 +1,7 @@
 package io.setkeeper.simulator.plan;
 
 import io.setkeeper.core.plan.Next;
+import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.core.plan.SetState;
 import io.setkeeper.core.plan.migration.Migration;
 import io.setkeeper.core.plan.migration.Migration.Goal;
@@ -100,11 +101,7 @@ public final class Migrating implements Task<MigrationStep> {
       return new Next.Finished<>();
     }
     Optional<MigrationStep> unchecked =
-        byHand
-            ? left(set).stream()
-                .findFirst()
-                .filter(it -> it.phase().isPresent() && !hasFinishBegun())
-            : Optional.empty();
+        byHand ? left(set).stream().findFirst().filter(this::isByHand) : Optional.empty();
     if (unchecked.isPresent()) {
       return new Next.Do<>(unchecked.get());
     }
@@ -150,7 +147,23 @@ public final class Migrating implements Task<MigrationStep> {
   }
 
   @Override
-  public void begin(MigrationStep step) {
+  public OperationKind kind() {
+    return OperationKind.MIGRATION;
+  }
+
+  /** A user's {@code kubectl annotate} names no version. */
+  @Override
+  public Write write(MigrationStep step) {
+    return isByHand(step)
+        ? Write.unconditional(() -> request(step))
+        : Write.toStatefulSet(cluster, () -> request(step));
+  }
+
+  private boolean isByHand(MigrationStep step) {
+    return byHand && step.phase().isPresent() && !hasFinishBegun();
+  }
+
+  private void request(MigrationStep step) {
     steps++;
     hasJustBegun = true;
     hasBegun = true;

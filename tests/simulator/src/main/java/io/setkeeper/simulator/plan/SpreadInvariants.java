@@ -133,10 +133,9 @@ public final class SpreadInvariants {
         "a member is moved while another one is unavailable");
   }
 
-  /** Checks the deletion of a member's pod, with or without its volume. */
+  /** Checks the decision to delete a member's pod, with or without its volume. */
   void deletes(Move move, boolean isWithdrawn) {
     require(!isWithdrawn, "moved-on-request", move.pod() + " is deleted without the opt-in");
-    require(moved.add(move.pod()), "no-loop-of-moves", move.pod() + " is moved again");
     List<Node> reserved = scheduler.reserved();
     Duration latest = Placeholder.LIFETIME.minus(REPLACEMENT);
     require(
@@ -155,6 +154,10 @@ public final class SpreadInvariants {
           "moves-help",
           "%s is deleted, and may go to %s in vain".formatted(move.pod(), node.name));
     }
+  }
+
+  void hasDeleted(Move move) {
+    require(moved.add(move.pod()), "no-loop-of-moves", move.pod() + " is moved again");
   }
 
   void forceDeletes(Move move) {

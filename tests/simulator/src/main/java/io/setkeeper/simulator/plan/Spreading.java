@@ -1,6 +1,7 @@
 package io.setkeeper.simulator.plan;
 
 import io.setkeeper.core.plan.Next;
+import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.core.plan.SetState;
 import io.setkeeper.core.plan.spread.Move;
 import io.setkeeper.core.plan.spread.Placeholder.Role;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * The task that spreads a set. A person or the CronJob calls it again and again. The recorded move,
@@ -34,7 +36,7 @@ public final class Spreading implements Task<SpreadStep> {
   private final SpreadInvariants invariants;
   private final PlanMutation mutation;
   private final Consumer<SpreadStep> afterStep;
-  private final VolumeMoves votes;
+  private final VolumeMoves volumes;
   private final Set<String> moved = new HashSet<>();
   private final List<Move> ruledOut = new ArrayList<>();
   private Optional<Move> recorded = Optional.empty();
@@ -64,7 +66,8 @@ public final class Spreading implements Task<SpreadStep> {
     this.mutation = mutation;
     this.isAutomatic = isAutomatic;
     this.afterStep = afterStep;
-    this.votes = new VolumeMoves(cluster);
+    this.volumes = new VolumeMoves(cluster, mutation);
+    volumes.onRelease(scheduler::unbindVolume);
   }
 
   /** Ends the present call. The next one comes after so many milliseconds. */
@@ -81,6 +84,7 @@ public final class Spreading implements Task<SpreadStep> {
   /** Removes the owner's opt-in, if the CronJob calls the task. */
   public void withdraw() {
     isWithdrawn = isAutomatic;
+    cluster.api().touchStatefulSet();
   }
 
   /** From now on nothing disturbs the set, and a person calls the task until it moves nothing. */
@@ -141,38 +145,54 @@ public final class Spreading implements Task<SpreadStep> {
   }
 
   @Override
-  public void begin(SpreadStep step) {
-    switch (step.change()) {
-      case CREATE_BLOCKERS -> scheduler.createBlockers(step.move().orElseThrow());
-      case CREATE_TRIALS -> scheduler.createTrials(step.move().orElseThrow());
-      case RULE_OUT -> {
-        ruledOut.add(step.move().orElseThrow());
-        cluster.marks().reached(SpreadMarks.RULED_OUT);
-      }
-      case BEGIN -> record(step.move().orElseThrow());
-      case DELETE_POD -> {
-        Move move = step.move().orElseThrow();
-        invariants.disrupts();
-        invariants.deletes(move, isWithdrawn);
-        cluster.nodes().delete(move.pod());
-      }
-      case REPLACE -> replace(step.move().orElseThrow());
-      case DELETE_TRIALS -> scheduler.delete(Role.TRIAL::equals);
-      case DELETE_PLACEHOLDERS -> {
-        if (scheduler.pending().stream().anyMatch(scheduler::isBlocked)) {
-          cluster.marks().reached(SpreadMarks.UNBLOCKED);
-        }
-        scheduler.delete(_ -> true);
-      }
-      case CANCEL -> cancel(step.move().orElseThrow());
-      case END -> {
-        Move move = step.move().orElseThrow();
-        invariants.ends(move);
-        cluster.marks().reached(SpreadMarks.moved(move.way()));
-        removeRecord();
-      }
+  public OperationKind kind() {
+    return OperationKind.MEMBER_REPLACEMENT;
+  }
+
+  /** The invariants judge a deletion at its read: no precondition covers the other pods. */
+  @Override
+  public Write write(SpreadStep step) {
+    Supplier<Move> move = step.move()::orElseThrow;
+    Write write =
+        switch (step.change()) {
+          case CREATE_BLOCKERS -> Write.unconditional(() -> scheduler.createBlockers(move.get()));
+          case CREATE_TRIALS -> Write.unconditional(() -> scheduler.createTrials(move.get()));
+          case RULE_OUT -> {
+            ruledOut.add(move.get());
+            yield Write.unconditional(() -> cluster.marks().reached(SpreadMarks.RULED_OUT));
+          }
+          case BEGIN -> Write.toStatefulSet(cluster, () -> record(move.get()));
+          case DELETE_POD -> {
+            invariants.disrupts();
+            invariants.deletes(move.get(), isWithdrawn);
+            yield Write.podDeletion(cluster, move.get().ordinal())
+                .and(() -> invariants.hasDeleted(move.get()));
+          }
+          case REPLACE -> replace(move.get());
+          case DELETE_TRIALS -> Write.unconditional(() -> scheduler.delete(Role.TRIAL::equals));
+          case DELETE_PLACEHOLDERS -> Write.unconditional(this::deletePlaceholders);
+          case CANCEL -> Write.toStatefulSet(cluster, () -> cancel(move.get()));
+          case END -> Write.toStatefulSet(cluster, () -> end(move.get()));
+        };
+    return write.and(() -> afterStep.accept(step));
+  }
+
+  @Override
+  public void giveUp() {
+    volumes.abandon();
+  }
+
+  private void deletePlaceholders() {
+    if (scheduler.pending().stream().anyMatch(scheduler::isBlocked)) {
+      cluster.marks().reached(SpreadMarks.UNBLOCKED);
     }
-    afterStep.accept(step);
+    scheduler.delete(_ -> true);
+  }
+
+  private void end(Move move) {
+    invariants.ends(move);
+    cluster.marks().reached(SpreadMarks.moved(move.way()));
+    removeRecord(move);
   }
 
   /** For every real command, a paused set is not healthy. */
@@ -190,7 +210,8 @@ public final class Spreading implements Task<SpreadStep> {
         isWithdrawn,
         cluster.nodes().pod(move.ordinal()).map(scheduler::ageOf).orElse(Duration.ZERO),
         state,
-        state.stream().allMatch(it -> it.stage().compareTo(Stage.DELETED) < 0));
+        !volumes.isLeaving(move.ordinal())
+            && state.stream().allMatch(it -> it.stage() != Stage.RENEWED));
   }
 
   private void record(Move move) {
@@ -200,31 +221,33 @@ public final class Spreading implements Task<SpreadStep> {
     hasBegunAMove = true;
     moved.add(move.pod());
     switch (move.way()) {
-      case VOTE -> votes.takeVote(move.ordinal());
+      case VOTE -> volumes.takeVote(move.ordinal());
       case POD -> {}
-      case VOLUME -> replacement = Optional.of(MemberReplacement.of(cluster, move.ordinal()));
+      case VOLUME ->
+          replacement = Optional.of(MemberReplacement.of(cluster, volumes, move.ordinal()));
     }
   }
 
-  private void replace(Move move) {
+  private Write replace(Move move) {
     MemberReplacement task = replacement.orElseThrow();
     SetState set = withPause(new SetReader(cluster).read());
-    if (!(task.next(mutation, set) instanceof Next.Do<ReplaceStep> next)) {
-      return;
+    if (!(task.next(mutation, set) instanceof Next.Do<ReplaceStep>(ReplaceStep step))) {
+      return Write.unconditional(() -> {});
     }
-    ReplaceStep step = next.step();
     cluster.traceOrder("step " + step);
+    Write write = task.write(step);
     switch (step) {
       case TAKE_VOTE -> invariants.disrupts();
       case DELETE_VOLUME -> {
-        invariants.deletes(move, isWithdrawn);
-        scheduler.unbindVolume(move.ordinal());
+        if (!volumes.isLeaving(move.ordinal())) {
+          invariants.deletes(move, isWithdrawn);
+          return write.and(() -> invariants.hasDeleted(move));
+        }
       }
       case FORCE_DELETE_POD -> invariants.forceDeletes(move);
-      case RETURN_VOTE -> {}
-      case END -> replacement = Optional.of(MemberReplacement.of(cluster, move.ordinal()));
+      case RETURN_VOTE, END -> {}
     }
-    task.begin(step);
+    return write;
   }
 
   private void cancel(Move move) {
@@ -233,12 +256,11 @@ public final class Spreading implements Task<SpreadStep> {
       ruledOut.add(move);
     }
     cluster.marks().reached(SpreadMarks.cancelled(move.way()));
-    removeRecord();
+    removeRecord(move);
   }
 
-  private void removeRecord() {
-    votes.returnVotes();
-    replacement.ifPresent(MemberReplacement::giveUp);
+  private void removeRecord(Move move) {
+    volumes.withdraw(move.ordinal());
     replacement = Optional.empty();
     recorded = Optional.empty();
   }

@@ -1,6 +1,7 @@
 package io.setkeeper.simulator.plan;
 
 import io.setkeeper.core.plan.Next;
+import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.core.plan.SetState;
 import io.setkeeper.simulator.keeper.PlanMutation;
 import io.setkeeper.simulator.time.SeededRandom;
@@ -11,7 +12,13 @@ import java.util.List;
  *
  * @param <S> the type of the plan's steps
  */
-interface Task<S> {
+public interface Task<S> {
+  /** Its row in the table of conflicts. */
+  OperationKind kind();
+
+  /** Begins a call, which knows nothing of the one before. */
+  default void call() {}
+
   /** The steps that are left. */
   List<S> left(SetState set);
 
@@ -31,8 +38,13 @@ interface Task<S> {
     return this;
   }
 
-  /** Begins a step. */
-  void begin(S step);
+  /** The first request of a step, made from what was just read. */
+  Write write(S step);
+
+  /** Whether a member is without its vote because of such a task. */
+  default boolean holdsVote() {
+    return false;
+  }
 
   /** Whether a step is still begun after the faults have ended, because the set needs it. */
   default boolean isCleanUp(S step) {

@@ -1,6 +1,7 @@
 package io.setkeeper.simulator.plan;
 
 import io.setkeeper.core.plan.Next;
+import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.core.plan.SetState;
 import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.plan.TlsRollOut;
@@ -21,9 +22,7 @@ final class TlsChange implements Task<TlsUse> {
   private final SimulatedCluster cluster;
   private final MemberAccess access;
   private TlsMode target = TlsMode.REQUIRE;
-
-  /** The user calls the command again after it has halted. */
-  private boolean isNewCall = true;
+  private boolean isNewCall;
 
   TlsChange(SimulatedCluster cluster, MemberAccess access, SeededRandom random) {
     this.cluster = cluster;
@@ -34,16 +33,26 @@ final class TlsChange implements Task<TlsUse> {
   }
 
   @Override
+  public OperationKind kind() {
+    return OperationKind.TLS;
+  }
+
+  @Override
+  public void call() {
+    isNewCall = true;
+  }
+
+  @Override
   public List<TlsUse> left(SetState set) {
     return TlsTransition.steps(access.template().tls(), target);
   }
 
   @Override
-  public void begin(TlsUse step) {
-    access.replacePods(access.template().with(step));
-    if (step.mode().connectsWithTls()) {
-      cluster.marks().reached(ExpectedMarks.TLS_USED);
-    }
+  public Write write(TlsUse step) {
+    Write write = access.replacePods(it -> it.with(step));
+    return step.mode().connectsWithTls()
+        ? write.and(() -> cluster.marks().reached(ExpectedMarks.TLS_USED))
+        : write;
   }
 
   @Override
@@ -57,8 +66,7 @@ final class TlsChange implements Task<TlsUse> {
     TlsRollOut rollOut = new TlsRollOut(target, present, access.template().tls()::equals, false);
     Optional<Next<TlsUse>> restart =
         isNewCall ? TlsRollOut.restart(set, Optional.empty()) : Optional.empty();
-    Next<TlsUse> next = restart.orElseGet(() -> rollOut.next(set, left));
-    isNewCall = next instanceof Next.Halt<TlsUse>;
-    return next;
+    isNewCall = false;
+    return restart.orElseGet(() -> rollOut.next(set, left));
   }
 }

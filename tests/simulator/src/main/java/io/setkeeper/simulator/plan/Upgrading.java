@@ -1,6 +1,7 @@
 package io.setkeeper.simulator.plan;
 
 import io.setkeeper.core.plan.Next;
+import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.core.plan.Rollback;
 import io.setkeeper.core.plan.SetState;
 import io.setkeeper.core.plan.StuckPod;
@@ -50,7 +51,16 @@ final class Upgrading implements Task<UpgradeStep> {
   }
 
   @Override
-  public void begin(UpgradeStep step) {
+  public OperationKind kind() {
+    return OperationKind.UPGRADE;
+  }
+
+  @Override
+  public Write write(UpgradeStep step) {
+    return Write.toStatefulSet(cluster, () -> patch(step));
+  }
+
+  private void patch(UpgradeStep step) {
     switch (step) {
       case UpgradeStep.ReplacePods(var by) -> {
         fields.replacePods(by);
@@ -135,7 +145,16 @@ final class Upgrading implements Task<UpgradeStep> {
     }
 
     @Override
-    public void begin(Rollback.Step step) {
+    public OperationKind kind() {
+      return OperationKind.ROLLBACK;
+    }
+
+    @Override
+    public Write write(Rollback.Step step) {
+      return Write.toStatefulSet(cluster, () -> patch(step));
+    }
+
+    private void patch(Rollback.Step step) {
       switch (step) {
         case WITHDRAW_ORDER -> fields.order(new CompatibilityRequest.Unasked());
         case REPLACE_PODS -> fields.replacePods(FORMER);

@@ -1,6 +1,7 @@
 package io.setkeeper.simulator.plan;
 
 import io.setkeeper.core.plan.Next;
+import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.core.plan.SetState;
 import io.setkeeper.core.plan.storage.Resize;
 import io.setkeeper.core.plan.storage.ResizeState;
@@ -16,13 +17,15 @@ import java.util.List;
 import java.util.Optional;
 
 /** The task of {@code setkeeper resize --new-volumes}. */
-final class VolumeChange implements Task<ResizeStep> {
-  private final SimulatedCluster cluster;
-  private final VolumeMoves moves;
+record VolumeChange(SimulatedCluster cluster, VolumeMoves moves) implements Task<ResizeStep> {
+  @Override
+  public OperationKind kind() {
+    return OperationKind.VOLUME_REPLACEMENT;
+  }
 
-  VolumeChange(SimulatedCluster cluster) {
-    this.cluster = cluster;
-    this.moves = new VolumeMoves(cluster);
+  @Override
+  public boolean holdsVote() {
+    return !moves.held().isEmpty();
   }
 
   @Override
@@ -31,11 +34,13 @@ final class VolumeChange implements Task<ResizeStep> {
   }
 
   private Resize.Volume volume(PodRun pod) {
+    boolean isHeld = moves.held().contains(pod.ordinal());
     return new Resize.Volume(
         pod.ordinal(),
         moves.isRenewed(pod.ordinal()),
-        member(pod.ordinal()).map(Member::voting).orElse(true),
-        moves.held().contains(pod.ordinal()),
+        member(pod.ordinal()).map(Member::voting).orElse(true)
+            || (isHeld && !moves.isInForce(pod.ordinal())),
+        isHeld,
         pod.mongod().filter(SimulatedMongod::writable).isPresent());
   }
 
@@ -55,25 +60,27 @@ final class VolumeChange implements Task<ResizeStep> {
         ordinal,
         pod.name(),
         member(ordinal),
-        moves.held().contains(ordinal),
+        moves.isInForce(ordinal),
         Duration.ZERO,
         Duration.ZERO);
   }
 
   @Override
-  public void begin(ResizeStep step) {
-    switch (step) {
-      case ResizeStep.TakeVote(int ordinal) -> moves.takeVote(ordinal);
-      case ResizeStep.RenewVolume(int ordinal) -> moves.delete(ordinal);
-      case ResizeStep.ReturnVote(int ordinal) -> moves.returnVote(ordinal);
+  public Write write(ResizeStep step) {
+    return switch (step) {
+      case ResizeStep.TakeVote(int ordinal) ->
+          Write.toStatefulSet(cluster, () -> moves.takeVote(ordinal));
+      case ResizeStep.RenewVolume(int ordinal) -> moves.deletion(ordinal);
+      case ResizeStep.ReturnVote(int ordinal) ->
+          Write.toStatefulSet(cluster, () -> moves.returnVote(ordinal));
       case ResizeStep.GrowVolume _, ResizeStep.ReplaceStatefulSet _ ->
           throw new IllegalStateException("not planned here: " + step);
-    }
+    };
   }
 
   @Override
   public void giveUp() {
-    moves.returnVotes();
+    moves.abandon();
   }
 
   private Optional<Member> member(int ordinal) {

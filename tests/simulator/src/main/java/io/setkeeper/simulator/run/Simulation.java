@@ -16,7 +16,7 @@ import io.setkeeper.simulator.keeper.SeedFlaw;
 import io.setkeeper.simulator.mark.Marks;
 import io.setkeeper.simulator.migration.MigrationRun;
 import io.setkeeper.simulator.mongod.SimulatedMongod;
-import io.setkeeper.simulator.plan.Command;
+import io.setkeeper.simulator.plan.Commands;
 import io.setkeeper.simulator.sharding.ShardingRun;
 import io.setkeeper.simulator.spread.SpreadRun;
 import io.setkeeper.simulator.standby.StandbyRun;
@@ -27,7 +27,6 @@ import io.setkeeper.simulator.users.UserInvariants;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * The run of one seed. It takes five virtual minutes: three with faults, then two without. At the
@@ -240,7 +239,8 @@ public final class Simulation {
       SimulatedSeeding.withRandomBackups(cluster, random.split(), mutation.seeding());
       faults.emptyVolumesOften();
     }
-    Optional<Command> command = command(seed, cluster, mutation);
+    // The commands have a random source of their own, so that they change no other run.
+    Optional<Commands> commands = Commands.draw(cluster, new SeededRandom(~seed), mutation.plans());
     Optional<ExternalChanges> external =
         seed % EXTERNAL_EVERY == EXTERNAL_REMAINDER
             ? Optional.of(
@@ -256,9 +256,11 @@ public final class Simulation {
     if (cluster.runUntil(FAULTS_END)) {
       stalls.ifPresent(StallFaults::end);
       faults.end();
-      command.ifPresent(Command::end);
       external.ifPresent(ExternalChanges::end);
-      wholeAfter = untilWhole(cluster, cluster::lacks, CALM, CALM + MORE);
+      if (commands.map(Commands::end).orElse(true)) {
+        long least = Math.max(USERS_SETTLE, FAULTS_END + CALM - cluster.timeline().now());
+        wholeAfter = untilWhole(cluster, cluster::lacks, least, CALM + MORE);
+      }
       external.ifPresent(ExternalChanges::checkEnd);
       if (wholeAfter >= 0 && stalls.filter(StallFaults::runAlone).isPresent()) {
         untilWhole(cluster, cluster::lacks, AFTER_STALLS, CALM);
@@ -282,19 +284,6 @@ public final class Simulation {
             wholeAfter,
             cluster.checker().writesAcknowledged(),
             cluster.checker().configsCommitted()));
-  }
-
-  /**
-   * The command that changes the set: each kind in one run of 10 to 19. It has a random source of
-   * its own, so that it changes no other run.
-   */
-  private static Optional<Command> command(
-      long seed, SimulatedCluster cluster, KeeperMutation mutation) {
-    SeededRandom random = new SeededRandom(~seed);
-    return Stream.of(Command.Kind.values())
-        .filter(_ -> random.happens(0.1))
-        .findFirst()
-        .map(kind -> Command.later(kind, cluster, random.split(), mutation.plans()));
   }
 
   /** Runs without faults for at least {@code least} milliseconds, and until nothing lacks. */

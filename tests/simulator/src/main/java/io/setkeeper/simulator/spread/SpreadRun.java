@@ -83,13 +83,14 @@ public final class SpreadRun {
     scheduler.autoscale(random.happens(0.1));
     Faults faults = new Faults(cluster, random.split(), random.between(0, FAULTS / 2));
     long delay = random.happens(0.15) ? FAULTS + SETTLING : 0;
-    Command command = Command.spread(task, cluster, random.split(), mutation, delay);
+    Command command = Command.after(delay, task, cluster, random.split(), mutation);
     if (!runFor(FAULTS, () -> false)) {
       return false;
     }
     hasFaults = false;
     scheduler.nodes().forEach(node -> node.isOff = false);
     faults.end();
+    command.endFaults();
     if (!runFor(SETTLING, () -> false)) {
       return false;
     }
