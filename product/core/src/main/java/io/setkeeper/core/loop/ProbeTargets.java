@@ -2,6 +2,7 @@ package io.setkeeper.core.loop;
 
 import io.setkeeper.core.join.SourcePrimary;
 import io.setkeeper.core.reconcile.StallRecovery;
+import io.setkeeper.core.reconcile.VoteAssignment;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
@@ -45,9 +46,23 @@ public record ProbeTargets(
     };
   }
 
-  /** As above. The sidecar that manages the primary of a migration's source asks all pods. */
+  /**
+   * As above. The sidecar that manages the primary of a migration's source asks all pods. While a
+   * vote is due, the primary's sidecar also asks those without one.
+   */
   public List<Pod> others(Mongod own, Snapshot withSources) {
-    return SourcePrimary.managedBy(withSources).isPresent() ? others(pod -> true) : others(own);
+    if (SourcePrimary.managedBy(withSources).isPresent()) {
+      return others(pod -> true);
+    }
+    List<Pod> asked = others(own);
+    return own instanceof Mongod.InSet in
+            && in.writable()
+            && VoteAssignment.isVoteDue(withSources, in)
+        ? others(
+            pod ->
+                asked.contains(pod)
+                    || in.config().member(pod.host()).filter(Member::voting).isEmpty())
+        : asked;
   }
 
   /** The primary's pod, as a secondary sees it. */

@@ -111,14 +111,17 @@ final class ConvergenceStatus {
     return VoteAssignment.holders(view, VoteAssignment.managed(view)).stream()
         .filter(m -> !m.voting() && !view.sourceVotes())
         .findFirst()
-        .map(
-            m ->
-                waits(
-                    "Waiting to give %s its vote".formatted(view.name(m)),
-                    view.isBeingReplaced(m)
-                        ? "its pod is being replaced"
-                        : "it is %d s behind the primary, and the limit is %d s"
-                            .formatted(view.secondsBehind(m), view.allowedLag(m))));
+        .map(m -> waits("Waiting to give %s its vote".formatted(view.name(m)), whyNoVote(view, m)));
+  }
+
+  private static String whyNoVote(PrimaryView view, Member member) {
+    if (view.isBeingReplaced(member)) {
+      return "its pod is being replaced";
+    }
+    return view.isCaughtUp(member) && !Promotion.hasAnswered(view, member)
+        ? "the mongod in its pod has not confirmed that it has the data"
+        : "it is %d s behind the primary, and the limit is %d s"
+            .formatted(view.secondsBehind(member), view.allowedLag(member));
   }
 
   static Decision whole(PrimaryView view) {

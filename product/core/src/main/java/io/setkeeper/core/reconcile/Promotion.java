@@ -2,6 +2,7 @@ package io.setkeeper.core.reconcile;
 
 import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.Policy;
+import io.setkeeper.core.quorum.MemberPods;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import java.util.Comparator;
@@ -20,8 +21,10 @@ import java.util.Optional;
  * voter keeps its vote while it is unhealthy: health changes no quorum.
  *
  * <p>A member gets no vote while its pod is being replaced. Its PVC may have been deleted too, and
- * its mongod would acknowledge writes that are then lost with the volume. The limit: this rule does
- * not see a deleted PVC whose pod keeps running.
+ * its mongod would acknowledge writes that are then lost with the volume. The primary's last
+ * heartbeat can still show the former mongod when a new pod has an empty volume, so the mongod in
+ * the present pod must itself report its data. This rule does not see a deleted PVC whose pod keeps
+ * running: for that, a command condemns the PVC first.
  *
  * <p>{@link VoteAssignment} decides how many members vote, and which. A member that is not ready
  * yet does not count when a vote is given, but it counts when a vote is taken. So a member that is
@@ -52,7 +55,15 @@ final class Promotion {
   private static boolean isReady(PrimaryView view, Member member) {
     return view.isCaughtUp(member)
         && view.isCounted(member)
+        && hasAnswered(view, member)
         && VoteAssignment.delay(view, member) >= member.delaySecs();
+  }
+
+  /** Whether the mongod in the member's pod reports that it is this member, and has the data. */
+  static boolean hasAnswered(PrimaryView view, Member member) {
+    return MemberPods.answer(view.snapshot(), view.config(), member)
+        .filter(it -> it.state().readable())
+        .isPresent();
   }
 
   /**

@@ -4,6 +4,10 @@ import io.setkeeper.core.decision.Policy;
 import io.setkeeper.core.state.AnnotatedSettings;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberSpec;
+import io.setkeeper.core.state.Mongod;
+import io.setkeeper.core.state.ReplicaSetConfig;
+import io.setkeeper.core.state.Snapshot;
+import io.setkeeper.core.state.StatefulSetView;
 import java.util.Comparator;
 import java.util.List;
 
@@ -55,6 +59,20 @@ public final class VoteAssignment {
                 .thenComparing(m -> !m.voting()))
         .limit(Math.max(0, votes))
         .toList();
+  }
+
+  /**
+   * Whether a member that should vote does not. Then any member without a vote may get one,
+   * depending on which are ready. Otherwise none does.
+   */
+  public static boolean isVoteDue(Snapshot snapshot, Mongod.InSet primary) {
+    ReplicaSetConfig config = primary.config();
+    if (config.voters().size() == config.members().size()
+        || !(snapshot.statefulSet() instanceof StatefulSetView.Known set)) {
+      return false;
+    }
+    PrimaryView view = new PrimaryView(snapshot, set, primary, Policy.of(config.setName()));
+    return !holders(view, managed(view)).stream().allMatch(Member::voting);
   }
 
   /** Whether the member's settings let it vote. */

@@ -200,7 +200,13 @@ record VoteTransfer(
       return Optional.of(
           name + " can't reach the primary; check the network and TLS in that direction");
     }
-    return view.isCaughtUp(member) ? Optional.empty() : Optional.of(name + " has not caught up");
+    boolean isUnconfirmed =
+        !current(member).voting()
+            && view.ordinal(member).isPresent()
+            && !Promotion.hasAnswered(view, member);
+    return view.isCaughtUp(member) && !isUnconfirmed
+        ? Optional.empty()
+        : Optional.of(name + " has not caught up");
   }
 
   private Decision stepDown() {

@@ -77,6 +77,18 @@ class ConvergenceStatusTest {
   }
 
   @Test
+  void aNewPodGetsNoVoteByTheLastHeartbeatOfTheFormerMongod() {
+    Scene scene =
+        Scene.wholeSetOf(2)
+            .replicas(3)
+            .pod(2)
+            .member(Member.newcomer(2, Scene.host(2)))
+            .highestId(2);
+
+    Expect.waits(scene.refuses(2), "has not confirmed that it has the data");
+  }
+
+  @Test
   void aDelayedMemberThatAsksForAVoteGetsItDespiteItsLag() {
     Expect.reconfig(
         Scene.wholeSetOf(2)

@@ -7,11 +7,15 @@ import static io.setkeeper.core.state.MemberState.STARTUP2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.loop.ProbeTargets;
+import io.setkeeper.core.state.AnnotationSpec;
+import io.setkeeper.core.state.MemberSpec;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.Pod;
+import io.setkeeper.core.state.StatefulSetView;
 import io.setkeeper.keeper.Sets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -46,6 +50,24 @@ class ProbeTargetsTest {
   void thePrimaryProbesAMemberThatLooksEmpty() {
     assertThat(asks(0, Sets.pods(), HOLDS, Sets.inSet(0, PRIMARY, SECONDARY, STARTUP2)))
         .containsExactly("mongo-2");
+  }
+
+  /** The pods that the primary asks while mongo-2 has no vote. */
+  private static List<String> asksWith(MemberSpec ofLast) {
+    Mongod.InSet voters = Sets.inSet(0, PRIMARY, SECONDARY, SECONDARY);
+    Mongod own = voters.withConfig(voters.config().change(2, it -> it.with(0, 0)));
+    StatefulSetView set =
+        Sets.statefulSet().withAnnotations(AnnotationSpec.NONE.withMembers(Map.of(2, ofLast)));
+    return new ProbeTargets("mongo-0", set, Sets.pods(), _ -> HOLDS)
+        .others(own, Sets.snapshot(Sets.pods(), own).withStatefulSet(set)).stream()
+            .map(Pod::name)
+            .toList();
+  }
+
+  @Test
+  void thePrimaryProbesAMemberWithoutAVoteOnlyWhileAVoteIsDue() {
+    assertThat(asksWith(MemberSpec.NONE)).containsExactly("mongo-2");
+    assertThat(asksWith(MemberSpec.NONE.withoutVote())).isEmpty();
   }
 
   @Test
