@@ -3,6 +3,7 @@ package io.setkeeper.simulator.mutant;
 import io.setkeeper.core.decision.Action;
 import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.Policy;
+import io.setkeeper.core.decision.Reason;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.core.plan.AuthStep;
@@ -42,7 +43,6 @@ import io.setkeeper.simulator.keeper.SeedFlaw;
 import io.setkeeper.simulator.kubernetes.Names;
 import io.setkeeper.simulator.plan.Write;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
@@ -51,7 +51,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.BinaryOperator;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -401,11 +400,15 @@ public enum Mutant implements KeeperMutation {
   PROMOTES_A_TERMINATING_POD(
       "gives a vote to a member whose pod is terminating",
       "deleted-volumes-get-no-vote",
-      (s, d) -> promoting(s, d, Pod::terminating)),
+      (s, d) -> promoting(s, d, "being replaced", true)),
   PROMOTES_A_REPLACED_POD(
+      "gives a vote to a member that was allowed to shut down, and is not back yet",
+      "deleted-volumes-get-no-vote",
+      (s, d) -> promoting(s, d, "being replaced", false)),
+  TRUSTS_THE_LAST_HEARTBEAT(
       "gives a new pod a vote by the last heartbeat of the former mongod",
       "deleted-volumes-get-no-vote",
-      (s, d) -> promoting(s, d, pod -> !pod.terminating())),
+      (s, d) -> promoting(s, d, "has not confirmed", false)),
 
   SEEDS_A_VOTER(
       "seeds a member that still has its vote",
@@ -815,20 +818,22 @@ public enum Mutant implements KeeperMutation {
     return decides.instead(snapshot, decision);
   }
 
-  /** Gives the vote that would be due if no such pod were being replaced. */
-  private static Decision promoting(Snapshot s, Decision decision, Predicate<Pod> isOverlooked) {
-    Optional<Member> waiting = SnapshotChanges.primary(s).flatMap(Mutant::caughtUpWithoutVote);
-    Optional<Pod> pod = waiting.flatMap(it -> s.pod(it.host())).filter(isOverlooked);
-    if (pod.isEmpty() || !(s.record() instanceof PersistedState.Initiated record)) {
-      return decision;
-    }
-    Snapshot seen =
-        SnapshotChanges.pods(s, it -> it.equals(pod.get()) ? it.withGrace(Optional.empty()) : it)
-            .withRecord(record.returned(pod.get().name()));
-    Decision instead = Reconciler.decide(seen, Policy.of(Names.SET), Instant.EPOCH);
-    return instead.reason().what().equals("Giving %s its vote".formatted(pod.get().name()))
-        ? instead
-        : decision;
+  /** Gives the vote that the sidecar withholds for this reason. */
+  private static Decision promoting(
+      Snapshot s, Decision decision, String why, boolean isTerminating) {
+    Reason reason = decision.reason();
+    return SnapshotChanges.primary(s)
+        .filter(_ -> reason.what().startsWith("Waiting to give") && reason.why().contains(why))
+        .flatMap(
+            own ->
+                s.pods().stream()
+                    .filter(
+                        it ->
+                            reason.what().contains(it.name()) && it.terminating() == isTerminating)
+                    .flatMap(it -> own.config().member(it.host()).stream())
+                    .findFirst()
+                    .map(it -> withVote(decision, own, it)))
+        .orElse(decision);
   }
 
   private static PersistedState alone(PersistedState.Initiated record, String self) {

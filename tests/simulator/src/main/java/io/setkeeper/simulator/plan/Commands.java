@@ -158,10 +158,10 @@ public final class Commands {
     return command.firstWriteAt().stream()
         .boxed()
         .flatMap(at -> cluster.api().wantedSince(at).stream())
-        .anyMatch(it -> it.size() > now.size() || isHandedBack(now));
+        .anyMatch(it -> it.size() > now.size() || isHandedBack());
   }
 
-  private static boolean isHandedBack(StatefulSetView.Known set) {
-    return set.annotations().join().phase().filter(it -> !it.takesOver()).isPresent();
+  private boolean isHandedBack() {
+    return cluster.phase().filter(it -> !it.takesOver()).isPresent();
   }
 }
