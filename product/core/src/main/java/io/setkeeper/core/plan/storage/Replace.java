@@ -109,14 +109,18 @@ public final class Replace {
     };
   }
 
-  /** Why this set can't do without the member, however healthy it is. */
+  /**
+   * Why this set can't do without the member, however healthy it is. The set need not have
+   * converged, so the changes that the sidecars are about to make count too.
+   */
   private static Optional<StepReason> refusal(ReplaceState state) {
     if (state.snapshot().statefulSet().paused()) {
       return Optional.of(ReplacePlanReason.PAUSED.with(state.pod()));
     }
     return state
         .primary()
-        .flatMap(it -> ResizeState.refusal(it.config().members(), state.member(), state.pod()));
+        .flatMap(_ -> ResizeState.refusal(state.lastingMembers(), state.member(), state.pod()))
+        .or(() -> state.comingArbiter().map(ReplacePlanReason.HAS_ARBITER::with));
   }
 
   /** Why the set can't do without the member now. */

@@ -1,5 +1,6 @@
 package io.setkeeper.core.plan.storage;
 
+import io.setkeeper.core.join.Situation;
 import io.setkeeper.core.join.SourcePrimary;
 import io.setkeeper.core.quorum.MemberNames;
 import io.setkeeper.core.quorum.Quorum;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -67,6 +69,26 @@ public record ReplaceState(
   /** The member in the primary's config; empty if there is no primary, or no such member. */
   public Optional<Member> member() {
     return members().filter(this::isReplaced).findFirst();
+  }
+
+  /** The members, without those of a migration's source: these are losing their votes. */
+  List<Member> lastingMembers() {
+    boolean isMigrating = Situation.of(snapshot).migration().isPresent();
+    return members().filter(it -> !isMigrating || ordinalOf(it).isPresent()).toList();
+  }
+
+  /** The name of a pod that the sidecars are about to add as an arbiter. */
+  Optional<String> comingArbiter() {
+    if (primary().isEmpty()
+        || member().filter(SiteRole.STANDBY::includes).isPresent()
+        || !(snapshot.statefulSet() instanceof StatefulSetView.Known set)) {
+      return Optional.empty();
+    }
+    return IntStream.range(set.firstOrdinal(), set.firstOrdinal() + set.size())
+        .filter(it -> set.annotations().member(it).arbiter())
+        .filter(it -> members().noneMatch(member -> ordinalOf(member).equals(OptionalInt.of(it))))
+        .mapToObj(it -> set.name() + "-" + it)
+        .findFirst();
   }
 
   /** Whether the member is the primary. */

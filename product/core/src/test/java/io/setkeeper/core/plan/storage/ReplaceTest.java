@@ -16,8 +16,10 @@ import io.setkeeper.core.plan.storage.ReplaceState.Stage;
 import io.setkeeper.core.state.AnnotationSpec;
 import io.setkeeper.core.state.ConfigVersion;
 import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.LeaseView;
 import io.setkeeper.core.state.Member;
+import io.setkeeper.core.state.MemberSpec;
 import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.OpTime;
@@ -34,6 +36,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -48,6 +51,7 @@ class ReplaceTest {
   private final Map<Integer, MemberState> answers = new HashMap<>();
   private final Set<Integer> held = new HashSet<>();
   private PersistedState.Initiated record = new PersistedState.Initiated("1", "65aa", 4);
+  private AnnotationSpec annotations = AnnotationSpec.NONE;
   private Stage stage = Stage.NOT_BEGUN;
   private Optional<String> obstacle = Optional.of("db-2 is DOWN");
   private boolean isCommitted = true;
@@ -174,6 +178,31 @@ class ReplaceTest {
   }
 
   @Test
+  void aSetThatIsAboutToGetAnArbiterIsRefused() {
+    MemberSpec none = MemberSpec.NONE;
+    MemberSpec arbiter =
+        new MemberSpec(
+            none.votes(), none.priority(), none.hidden(), none.delaySecs(), true, Map.of());
+    annotations = annotations.withSize(OptionalInt.of(4)).withMembers(Map.of(3, arbiter));
+
+    assertThat(next()).isEqualTo(new Next.Refuse<>(ReplacePlanReason.HAS_ARBITER.with("db-3")));
+  }
+
+  @Test
+  void theLastVoterOfAMigrationsSourceDoesNotCountAsTheThird() {
+    members.set(1, Member.voter(1, new HostPort("old.example.org", HostPort.DEFAULT_PORT)));
+    pods.remove(1);
+    answers.remove(1);
+    assertThat(next()).isEqualTo(new Next.Do<>(TAKE_VOTE));
+
+    record =
+        record.withJoin(
+            Optional.of(new Join(Join.Phase.TAKE_OVER, List.of(), List.of(), Set.of())));
+
+    assertThat(next()).isEqualTo(new Next.Refuse<>(ResizeReason.TOO_FEW_MEMBERS.with(2L, 3)));
+  }
+
+  @Test
   void aSetOfTwoVotersIsRefused() {
     members.set(1, Member.newcomer(1, host(1)));
 
@@ -286,8 +315,7 @@ class ReplaceTest {
     Snapshot snapshot =
         new Snapshot(
             "db-0",
-            new StatefulSetView.Known(
-                "shop", "db", members.size(), 0, false, true, AnnotationSpec.NONE),
+            new StatefulSetView.Known("shop", "db", members.size(), 0, false, true, annotations),
             List.copyOf(pods.values()),
             List.of(),
             record,
