@@ -9,6 +9,7 @@ import io.setkeeper.simulator.plan.Command.Status;
 import io.setkeeper.simulator.time.SeededRandom;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -16,8 +17,8 @@ import java.util.stream.Stream;
  * stored in the cluster.
  *
  * <p>The invariant {@code commands-finish} holds if the second command finishes when it is repeated
- * after the faults, or is refused and has changed nothing. A user who has scaled the set down or
- * reversed a migration since its first change may have to abandon it.
+ * after the faults, or is refused and has changed nothing. A user who has scaled the set down,
+ * added an arbiter or reversed a migration since its first change may have to abandon it.
  */
 public final class Commands {
   /** The share of the runs with a command that have a second one. */
@@ -158,7 +159,12 @@ public final class Commands {
     return command.firstWriteAt().stream()
         .boxed()
         .flatMap(at -> cluster.api().wantedSince(at).stream())
-        .anyMatch(it -> it.size() > now.size() || isHandedBack());
+        .anyMatch(it -> it.size() > now.size() || addsArbiter(it, now) || isHandedBack());
+  }
+
+  private static boolean addsArbiter(StatefulSetView.Known before, StatefulSetView.Known now) {
+    return IntStream.range(before.size(), now.size())
+        .anyMatch(it -> now.annotations().member(it).arbiter());
   }
 
   private boolean isHandedBack() {
