@@ -219,7 +219,7 @@ final class SnapshotReader {
     ProbeTargets whom =
         new ProbeTargets(podName, read.statefulSet(), read.pods(), this::connectionBroke);
     whom.primary(read.ownMongod()).flatMap(SnapshotReader::address).ifPresent(hello::keepTo);
-    List<Pod> others = whom.others(read.ownMongod(), read);
+    List<Pod> others = whom.others(read.ownMongod(), context.mutation().sees(read));
     if (others.isEmpty()) {
       testWrites(read, then);
       return;

@@ -171,7 +171,7 @@ final class VolumeMoves implements PodEvents, SidecarObserver {
   private Write deletion(int ordinal, String uid) {
     Write ofPod =
         Write.podDeletion(cluster, ordinal)
-            .and(() -> sometimes(0.4, 3_000, () -> abandon(ordinal)));
+            .and(() -> sometimes(0.3, 3_000, () -> abandon(ordinal)));
     return new Write(
         Write.Precondition.UID,
         () -> pvcUid(ordinal).equals(uid),
@@ -249,6 +249,7 @@ final class VolumeMoves implements PodEvents, SidecarObserver {
       cluster.emptied(Names.pod(ordinal));
       renewals.merge(ordinal, 1, Integer::sum);
       onRelease.accept(ordinal);
+      sometimes(0.3, 300, () -> abandon(ordinal));
       cluster.marks().reached(ExpectedMarks.VOLUME_RENEWED);
     }
   }
