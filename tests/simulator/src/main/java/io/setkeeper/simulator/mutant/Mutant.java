@@ -276,6 +276,7 @@ public enum Mutant implements KeeperMutation {
       "departures-leave-a-majority",
       s ->
           s.record() instanceof PersistedState.Initiated record
+                  && s.selfPod().filter(Pod::terminating).isPresent()
               ? s.withRecord(alone(record, s.self()))
               : s),
   RAISES_FEATURES_EARLY(
