@@ -59,22 +59,22 @@ public enum OperationKind {
      */
     UNTIL_SETTLED,
 
-    UNTIL_FINISHED;
+    UNTIL_FINISHED
+  }
 
-    /**
-     * Whether an operation has to wait now, apart from a cluster hold.
-     *
-     * @param isRunning whether the unfinished one is in the middle of a step
-     * @param isSettled whether it only awaits a person's decision
-     */
-    public boolean blocks(boolean isRunning, boolean isSettled) {
-      return switch (this) {
-        case NONE, WHILE_HELD -> false;
-        case DURING_STEP -> isRunning;
-        case UNTIL_SETTLED -> !isSettled;
-        case UNTIL_FINISHED -> true;
-      };
-    }
+  /**
+   * Whether this operation has to wait now for an unfinished one, apart from a cluster hold.
+   *
+   * @param isRunning whether that is in the middle of a step
+   * @param isSettled whether it only awaits a person's decision
+   */
+  public boolean waitsFor(OperationKind unfinished, boolean isRunning, boolean isSettled) {
+    return switch (conflictWith(unfinished)) {
+      case NONE, WHILE_HELD -> false;
+      case DURING_STEP -> isRunning;
+      case UNTIL_SETTLED -> !isSettled;
+      case UNTIL_FINISHED -> true;
+    };
   }
 
   /** For how long this operation has to wait for an unfinished one. */

@@ -67,7 +67,7 @@ public record OperationProgress(
 
   /** Whether another operation has to wait for this one, apart from a cluster hold. */
   public boolean blocks(OperationKind other) {
-    return other.conflictWith(kind).blocks(isRunning(), isSettled);
+    return other.waitsFor(kind, isRunning(), isSettled);
   }
 
   /** The same, when it only awaits a person's decision. */

@@ -208,7 +208,7 @@ public final class Command {
         Situation.of(new SetReader(cluster).snapshot())
             .migration()
             .map(it -> it.phase().takesOver())
-            .filter(it -> kind.conflictWith(OperationKind.MIGRATION).blocks(!it, it))
+            .filter(it -> kind.waitsFor(OperationKind.MIGRATION, !it, it))
             .map(_ -> OperationKind.MIGRATION)
             .or(() -> other.flatMap(it -> it.blocking(kind)).filter(_ -> writes == 0));
     blocking.ifPresent(it -> cluster.marks().reached(CommandMarks.waitsFor(it)));
@@ -221,7 +221,7 @@ public final class Command {
     boolean isInStep = cluster.nodes().isRollingOut() || planned.holdsVote();
     return Optional.of(planned.kind())
         .filter(it -> it != OperationKind.MIGRATION && isUnfinished)
-        .filter(it -> kind.conflictWith(it).blocks(isInStep, false));
+        .filter(it -> kind.waitsFor(it, isInStep, false));
   }
 
   private void send(Write write) {
