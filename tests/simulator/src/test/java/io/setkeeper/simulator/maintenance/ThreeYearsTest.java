@@ -15,11 +15,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ThreeYearsTest {
   private static final int SEEDS = Integer.getInteger("maintenance.seeds", 2);
+  private static final int FIRST = Long.getLong("property.firstSeed", 1).intValue();
 
   @Test
   void noCertificateExpiresNoVolumeFillsAndNoWriteIsLost() {
     Set<StepReason.Code> reached = new HashSet<>();
-    IntStream.rangeClosed(1, SEEDS)
+    IntStream.range(0, SEEDS)
+        .map(i -> FIRST + i)
         .forEach(
             seed ->
                 assertThatCode(() -> reached.addAll(Years.run(seed, Maintainer.PRODUCTION)))
