@@ -16,8 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * What a test on {@code e2e/cluster} leaves in {@code tests/e2e/target/histories/}: always its
- * journal, and after a failure the set's objects and the logs of all its containers.
+ * What a test on {@code e2e/cluster} leaves in {@code tests/e2e/target/histories/}: its journal,
+ * the logs of all containers, and after a failure the set's objects.
  *
  * <p>The kubelet deletes a log with its pod. So each log gets a second name while its pod runs.
  */
@@ -45,7 +45,7 @@ final class Evidence implements AutoCloseable {
   }
 
   /**
-   * Runs a test, and saves the evidence if it fails.
+   * Runs a test, and saves the objects if it fails.
    *
    * @param how begins the message of a failure
    */
@@ -55,7 +55,6 @@ final class Evidence implements AutoCloseable {
     } catch (Exception | AssertionError e) {
       journal.note("Failed: " + e);
       saveState("end");
-      saveLogs();
       throw new AssertionError(
           "Failed %s. %s has the evidence: %s".formatted(how, journal.directory(), e), e);
     }
@@ -129,6 +128,8 @@ final class Evidence implements AutoCloseable {
   @Override
   public void close() {
     linking.close();
-    new TempDirectory(links).close();
+    try (TempDirectory _ = new TempDirectory(links)) {
+      saveLogs();
+    }
   }
 }

@@ -89,9 +89,11 @@ final class Job {
   /** Continues until a command fails or is killed. */
   void advance(Optional<Kill> kill) throws IOException, InterruptedException {
     List<Step> commands = steps.stream().filter(Step.Command.class::isInstance).toList();
-    Optional<Step> doomed = kill.map(it -> it.hitsLast() ? commands.getLast() : commands.getFirst());
+    Optional<Step> doomed =
+        kill.map(it -> it.hitsLast() ? commands.getLast() : commands.getFirst());
     while (!steps.isEmpty()) {
-      linesUntilKill = doomed.equals(Optional.of(steps.getFirst())) ? kill.orElseThrow().afterLines() : -1;
+      linesUntilKill =
+          doomed.equals(Optional.of(steps.getFirst())) ? kill.orElseThrow().afterLines() : -1;
       switch (steps.getFirst()) {
         case Step.Action it -> it.action().accept(output());
         case Step.Command it -> {

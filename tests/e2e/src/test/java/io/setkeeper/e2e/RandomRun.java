@@ -36,7 +36,8 @@ import org.awaitility.core.ConditionTimeoutException;
 /**
  * The rounds of a {@link Schedule} on the reference set, and the promises that they break.
  *
- * <p>A broken promise ends the run only if the set stays unhealthy or a command hangs, so one run can find several.
+ * <p>A broken promise ends the run only if the set stays unhealthy or a command hangs, so one run
+ * can find several.
  */
 final class RandomRun {
   /** How often the owner repeats a command after the faults have ended. */

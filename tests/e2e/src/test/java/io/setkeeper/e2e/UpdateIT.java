@@ -186,7 +186,8 @@ class UpdateIT {
         .until(() -> set.seen().member(pod).filter(it -> it.priority() == 1).isPresent());
 
     Duration length = Promises.LONGEST_STALL.plusSeconds(5);
-    assertThat(faults.play(new Incident(FaultKind.NODE_OFF, true, 0, Duration.ZERO, length)).victims())
+    assertThat(
+            faults.play(new Incident(FaultKind.NODE_OFF, true, 0, Duration.ZERO, length)).victims())
         .containsExactly(pod);
 
     oldCli.type(MANUAL.command("setkeeper status"));

@@ -79,7 +79,8 @@ record Warnings(TestSet set, Shape shape, JsonNode status) {
             .filter(it -> it.getSpec().getNodeName().matches("(node-)?" + nodeOrZone))
             .map(it -> it.getMetadata().getName())
             .collect(Collectors.toSet());
-    List<Seen.Member> voters = TestSet.patiently("the config").until(() -> votersInTheConfig(pods), it -> !it.isEmpty());
+    List<Seen.Member> voters =
+        TestSet.patiently("the config").until(() -> votersInTheConfig(pods), it -> !it.isEmpty());
     List<Seen.Member> withData =
         voters.stream().filter(it -> !it.state().equals("ARBITER")).toList();
     List<Seen.Member> left = withData.stream().filter(it -> !lost.contains(it.pod())).toList();

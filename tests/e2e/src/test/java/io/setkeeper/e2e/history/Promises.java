@@ -35,7 +35,8 @@ public record Promises(List<Set<String>> singlePoints, long dataVoters, int disk
    *
    * @param victims the members that it took down
    */
-  public record Outage(FaultKind kind, Set<String> victims, boolean hitPrimary, long from, long to) {
+  public record Outage(
+      FaultKind kind, Set<String> victims, boolean hitPrimary, long from, long to) {
     private long recovered() {
       return to + RECOVERY;
     }
@@ -59,7 +60,8 @@ public record Promises(List<Set<String>> singlePoints, long dataVoters, int disk
     }
     for (Outage it : outages) {
       if (it.kind().reach() != Reach.NO_MEMBER) {
-        excuse(it, restarting).ifPresent(why -> all.add(new Excuse(it.from(), it.recovered(), why)));
+        excuse(it, restarting)
+            .ifPresent(why -> all.add(new Excuse(it.from(), it.recovered(), why)));
       }
     }
     if (outages.size() == 2) {

@@ -111,7 +111,8 @@ public final class Schedule {
     // A command prints from 3 to 30 lines.
     Optional<Kill> kill =
         random.nextBoolean()
-            ? Optional.of(new Kill(random.nextInt(3) == 0, 1 + random.nextInt(3 << random.nextInt(4))))
+            ? Optional.of(
+                new Kill(random.nextInt(3) == 0, 1 + random.nextInt(3 << random.nextInt(4))))
             : Optional.empty();
     return new Call(draw(operations, List.of(Operation.values())), pick(), start, kill);
   }
