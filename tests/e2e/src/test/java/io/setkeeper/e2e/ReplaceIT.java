@@ -82,7 +82,7 @@ class ReplaceIT {
 
   private void hasNoAnnotationOfAReplacement() {
     assertThat(set.statefulSet().get().getMetadata().getAnnotations().keySet())
-        .noneMatch(name -> name.contains("member-") || name.startsWith("replace."));
+        .noneMatch(name -> name.contains("member-") || name.matches("(replace|resize)\\..*"));
   }
 
   private List<String> claimUids() {

@@ -204,9 +204,12 @@ record VoteTransfer(
         !current(member).voting()
             && view.ordinal(member).isPresent()
             && !Promotion.hasAnswered(view, member);
-    return view.isCaughtUp(member) && !isUnconfirmed
-        ? Optional.empty()
-        : Optional.of(name + " has not caught up");
+    if (!view.isCaughtUp(member)) {
+      return Optional.of(name + " has not caught up");
+    }
+    return isUnconfirmed
+        ? Optional.of("the mongod of %s has not confirmed that it has the data".formatted(name))
+        : Optional.empty();
   }
 
   private Decision stepDown() {

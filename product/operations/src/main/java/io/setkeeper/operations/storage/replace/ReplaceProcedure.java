@@ -263,7 +263,7 @@ public final class ReplaceProcedure implements SetProcedure {
 
   private StepResult delete(MemberObjects member) {
     List<JsonNode> pvcs = member.pvcs();
-    patches.annotate(member.set(), VoteHold.condemning(member.ordinal(), pvcs));
+    patches.annotate(member.set(), VoteHold.condemning(member.set(), member.ordinal(), pvcs));
     deletion.delete(pvcs, member.name());
     return new StepResult.Applied(
         ReplaceReason.DELETING.with(member.name(), pvcs.stream().map(Json::name).toList()),

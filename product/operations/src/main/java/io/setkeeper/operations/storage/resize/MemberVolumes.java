@@ -3,7 +3,6 @@ package io.setkeeper.operations.storage.resize;
 import io.setkeeper.core.plan.storage.Resize;
 import io.setkeeper.core.plan.storage.ResizeState;
 import io.setkeeper.core.state.Member;
-import io.setkeeper.core.state.Pod;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
@@ -125,10 +124,7 @@ record MemberVolumes(ObservedSet set, DesiredVolume wanted, Map<String, JsonNode
 
   /** The member of a pod; empty if the primary's config does not name the pod. */
   Optional<Member> member(int ordinal) {
-    return set.snapshot()
-        .pod(ordinal)
-        .map(Pod::host)
-        .flatMap(host -> set.anyPrimary().flatMap(in -> in.config().member(host)));
+    return VoteHold.member(set, ordinal);
   }
 
   /** The PVCs of the pods that the StatefulSet wants. */

@@ -317,7 +317,9 @@ public final class ResizeProcedure implements SetProcedure {
     String pod = volumes.pod(ordinal);
     PvcDeletion deletion = new PvcDeletion(target.kube(), target.set().namespace());
     deletion.askForSuccessors(volumes.set().statefulSet(), pod);
-    target.patches().annotate(volumes.set(), VoteHold.condemning(ordinal, List.of(pvc)));
+    target
+        .patches()
+        .annotate(volumes.set(), VoteHold.condemning(volumes.set(), ordinal, List.of(pvc)));
     deletion.delete(List.of(pvc), pod);
     return new StepResult.Applied(VolumeReason.RENEWING.with(pod, volumes.wanted().asFact()));
   }

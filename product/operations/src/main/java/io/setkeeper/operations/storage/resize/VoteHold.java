@@ -1,6 +1,8 @@
 package io.setkeeper.operations.storage.resize;
 
 import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.state.Member;
+import io.setkeeper.core.state.Pod;
 import io.setkeeper.engine.AnnotationPatch;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.manifests.json.Json;
@@ -19,7 +21,8 @@ import tools.jackson.databind.node.ObjectNode;
  * StatefulSet, and it may arrive long after the read. So a command first <em>condemns</em> the PVC,
  * in a patch that names that version. If the vote was returned before, the patch is refused. After
  * it, the sidecars give no vote, whatever the member's own annotation says, and no command ends the
- * hold while the PVC exists.
+ * hold while the PVC exists. The limit: a sidecar that has seen a reset of the member's annotation,
+ * but not yet the hold after it, can still give the vote.
  */
 public final class VoteHold {
   /** The former value of a member's annotation. An ordinal follows the key. */
@@ -34,31 +37,55 @@ public final class VoteHold {
     return set.annotation(FORMER + ordinal).isPresent();
   }
 
-  /** Whether the hold is on, and no change of the member's annotation lets it vote. */
+  /**
+   * Whether the hold is on, and no change of the member's annotation lets it vote. An older sidecar
+   * ignores a condemned PVC, so a hold must be written again if such a member has a vote.
+   */
   public static boolean isInForce(ObservedSet set, int ordinal) {
-    return isOn(set, ordinal)
-        && (set.annotation(Annotations.CONDEMNED_PVCS + ordinal).isPresent()
-            || set.annotation(Annotations.MEMBER + ordinal)
-                .filter(text -> Json.parse(text).path("votes").asInt(1) == 0)
-                .isPresent());
+    if (!isOn(set, ordinal)) {
+      return false;
+    }
+    boolean hasList = set.annotation(Annotations.CONDEMNED_PVCS + ordinal).isPresent();
+    return (hasList && member(set, ordinal).filter(Member::voting).isEmpty())
+        || set.annotation(Annotations.MEMBER + ordinal)
+            .filter(text -> Json.parse(text).path("votes").asInt(1) == 0)
+            .isPresent();
   }
 
-  /** Whether a command may delete this PVC of a member at any time. */
+  /** The member of a pod, as a primary reports it. */
+  static Optional<Member> member(ObservedSet set, int ordinal) {
+    return set.snapshot()
+        .pod(ordinal)
+        .map(Pod::host)
+        .flatMap(host -> set.anyPrimary().flatMap(in -> in.config().member(host)));
+  }
+
+  /**
+   * Whether a command may delete this PVC of a member at any time. An older CLI leaves the list
+   * when it ends the hold, and then the list has no meaning.
+   */
   public static boolean isCondemned(ObservedSet set, int ordinal, JsonNode pvc) {
-    return set.annotation(Annotations.CONDEMNED_PVCS + ordinal)
-        .filter(uids -> List.of(uids.split(",", -1)).contains(Json.uid(pvc)))
-        .isPresent();
+    return isOn(set, ordinal)
+        && set.annotation(Annotations.CONDEMNED_PVCS + ordinal)
+            .filter(uids -> List.of(uids.split(",", -1)).contains(Json.uid(pvc)))
+            .isPresent();
   }
 
-  /** The annotation that must be written before the PVCs of a held member are deleted. */
-  public static AnnotationPatch condemning(int ordinal, List<JsonNode> pvcs) {
+  /**
+   * The annotations that must be written before the PVCs of a held member are deleted. They repeat
+   * the hold, which is all that an older sidecar reads.
+   */
+  public static AnnotationPatch condemning(ObservedSet set, int ordinal, List<JsonNode> pvcs) {
     String uids = pvcs.stream().map(Json::uid).collect(Collectors.joining(","));
-    return AnnotationPatch.set(Annotations.CONDEMNED_PVCS + ordinal, uids.isEmpty() ? NONE : uids);
+    return begun(set, ordinal)
+        .and(
+            AnnotationPatch.set(
+                Annotations.CONDEMNED_PVCS + ordinal, uids.isEmpty() ? NONE : uids));
   }
 
   /**
    * The annotations that take the vote. A member without a vote can't have a priority either. A
-   * hold that is on keeps what it remembers.
+   * hold that is on keeps what it remembers, and a new one drops the list of an earlier one.
    */
   public static AnnotationPatch begun(ObservedSet set, int ordinal) {
     Optional<String> former = set.annotation(Annotations.MEMBER + ordinal);
@@ -66,8 +93,12 @@ public final class VoteHold {
     held.remove("priority");
     held.put("votes", 0);
     String remembered = set.annotation(FORMER + ordinal).or(() -> former).orElse(NONE);
-    return AnnotationPatch.set(Annotations.MEMBER + ordinal, held.toString())
-        .and(AnnotationPatch.set(FORMER + ordinal, remembered));
+    AnnotationPatch hold =
+        AnnotationPatch.set(Annotations.MEMBER + ordinal, held.toString())
+            .and(AnnotationPatch.set(FORMER + ordinal, remembered));
+    String list = Annotations.CONDEMNED_PVCS + ordinal;
+    boolean isLeftOver = !isOn(set, ordinal) && set.annotation(list).isPresent();
+    return isLeftOver ? hold.and(AnnotationPatch.remove(list)) : hold;
   }
 
   /** The annotations that let the member vote again. No condemned PVC of it may exist. */

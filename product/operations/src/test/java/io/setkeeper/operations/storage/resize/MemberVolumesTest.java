@@ -79,6 +79,32 @@ class MemberVolumesTest {
   }
 
   @Test
+  void aHoldIsWrittenAgainIfAnOlderSidecarLetsAMemberWithACondemnedPvcVote() {
+    String annotations =
+        Json.object()
+            .put(Annotations.HELD_MEMBER + 2, "none")
+            .put(Annotations.CONDEMNED_PVCS + 2, "claim-2")
+            .toString();
+    ObservedSet voting = AnySet.of(FakeSet.voters(3), annotations);
+
+    assertThat(VoteHold.isInForce(voting, 2)).isFalse();
+    assertThat(VoteHold.begun(voting, 2).values())
+        .containsOnlyKeys(Annotations.MEMBER + 2, Annotations.HELD_MEMBER + 2);
+    assertThat(VoteHold.condemning(voting, 2, List.of()).values())
+        .containsEntry(Annotations.MEMBER + 2, Optional.of("{\"votes\":0}"));
+  }
+
+  @Test
+  void aListThatAnOlderCliHasLeftCondemnsNothingAndTheNextHoldDropsIt() {
+    String list = Annotations.CONDEMNED_PVCS + 2;
+    ObservedSet set = AnySet.of(FakeSet.voters(3), Json.object().put(list, "claim-2").toString());
+
+    assertThat(VoteHold.isCondemned(set, 2, Json.parse("{\"metadata\": {\"uid\": \"claim-2\"}}")))
+        .isFalse();
+    assertThat(VoteHold.begun(set, 2).values()).containsEntry(list, Optional.empty());
+  }
+
+  @Test
   void theVoteReturnsWhenTheCondemnedPvcIsGone() {
     MemberVolumes volumes = withHold(Annotations.CONDEMNED_PVCS + 2, "an-earlier-claim");
 

@@ -279,7 +279,7 @@ class SpreadProcedureTest {
     assertThat(recorded.cancelled(member(seen)).values())
         .containsKey(Annotations.HELD_MEMBER + ordinal);
 
-    fixture.patches().annotate(seen, VoteHold.condemning(ordinal, member(seen).pvcs()));
+    fixture.patches().annotate(seen, VoteHold.condemning(seen, ordinal, member(seen).pvcs()));
 
     assertThat(recorded.cancelled(member(set.read())).values()).containsOnlyKeys(RECORD);
   }
