@@ -71,10 +71,18 @@ public record ReplaceState(
     return members().filter(this::isReplaced).findFirst();
   }
 
-  /** The members, without those of a migration's source: these are losing their votes. */
+  /** The members that stay: neither those of a migration's source, nor those scaled down. */
   List<Member> lastingMembers() {
     boolean isMigrating = Situation.of(snapshot).migration().isPresent();
-    return members().filter(it -> !isMigrating || ordinalOf(it).isPresent()).toList();
+    return members()
+        .filter(it -> ordinalOf(it).isPresent() ? !isScaledDown(it) : !isMigrating)
+        .toList();
+  }
+
+  private boolean isScaledDown(Member member) {
+    return snapshot.statefulSet() instanceof StatefulSetView.Known set
+        && set.definesMembers()
+        && !set.wants(ordinalOf(member).orElseThrow());
   }
 
   /** The name of a pod that the sidecars are about to add as an arbiter. */

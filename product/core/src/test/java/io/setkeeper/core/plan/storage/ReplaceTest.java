@@ -203,6 +203,17 @@ class ReplaceTest {
   }
 
   @Test
+  void aVoterThatWasScaledDownDoesNotCountAsTheThird() {
+    grow(4);
+    members.set(1, Member.newcomer(1, host(1)));
+    assertThat(next()).isEqualTo(new Next.Do<>(TAKE_VOTE));
+
+    annotations = annotations.withSize(OptionalInt.of(3));
+
+    assertThat(next()).isEqualTo(new Next.Refuse<>(ResizeReason.TOO_FEW_VOTERS.with(2L, 3)));
+  }
+
+  @Test
   void aSetOfTwoVotersIsRefused() {
     members.set(1, Member.newcomer(1, host(1)));
 
