@@ -18,7 +18,8 @@ import java.util.stream.Stream;
  *
  * <p>The invariant {@code commands-finish} holds if the second command finishes when it is repeated
  * after the faults, or is refused and has changed nothing. A user who has scaled the set down,
- * added an arbiter or reversed a migration since its first change may have to abandon it.
+ * added an arbiter or a pod that is no member, or reversed a migration since its first change may
+ * have to abandon it.
  */
 public final class Commands {
   /** The share of the runs with a command that have a second one. */
@@ -159,7 +160,17 @@ public final class Commands {
     return command.firstWriteAt().stream()
         .boxed()
         .flatMap(at -> cluster.api().wantedSince(at).stream())
-        .anyMatch(it -> it.size() > now.size() || addsArbiter(it, now) || isHandedBack());
+        .anyMatch(
+            it ->
+                it.size() > now.size()
+                    || addsArbiter(it, now)
+                    || addsNonMember(it, now)
+                    || isHandedBack());
+  }
+
+  /** Whether there are more pods than before that the size annotation keeps out of the set. */
+  private static boolean addsNonMember(StatefulSetView.Known before, StatefulSetView.Known now) {
+    return now.replicas() > Math.max(before.replicas(), now.size());
   }
 
   private static boolean addsArbiter(StatefulSetView.Known before, StatefulSetView.Known now) {
