@@ -116,7 +116,8 @@ final class DeadNodeSet implements ReplaceClient {
   }
 
   private boolean votes() {
-    return !Json.text(annotations, "setkeeper.io/member-2").contains("\"votes\":0");
+    return !Json.text(annotations, "setkeeper.io/member-2").contains("\"votes\":0")
+        && !annotations.has("resize.setkeeper.io/condemned-pvcs-2");
   }
 
   private Snapshot snapshot(List<ObjectNode> pods, boolean runs) {
