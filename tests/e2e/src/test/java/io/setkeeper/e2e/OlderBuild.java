@@ -28,8 +28,7 @@ record OlderBuild(String commit, Path checkout) {
       }
       git -C "$REPOSITORY" archive "$COMMIT" | tar -x
       ./setkeeper version
-      mvn -B -q package -Pimage -pl deploy/image -am -Dmaven.main.skip -Dmaven.resources.skip \\
-        -Dmaven.test.skip -Dimage.tag="$COMMIT"
+      mvn -B -q package -Pimage -pl deploy/image -am -Dmaven.test.skip -Dimage.tag="$COMMIT"
       touch done
       """;
 
