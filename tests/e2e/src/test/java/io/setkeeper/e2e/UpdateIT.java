@@ -89,6 +89,8 @@ class UpdateIT {
 
   private void updateAndRollBack() throws Exception {
     recording.awaitWrites();
+    // A restore test needs an earlier base backup.
+    shop.awaitArchive(Instant.EPOCH);
     Instant underTheOldBuild = backUp(oldCli);
     newCli.type("cp -r shop previous");
 
