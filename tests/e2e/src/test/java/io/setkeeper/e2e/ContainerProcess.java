@@ -19,21 +19,21 @@ import java.util.stream.Stream;
 record ContainerProcess(long pid) {
   /** The main process of a container that must run. */
   static ContainerProcess of(Pod pod, String name) {
-    return find(pod, name)
-        .orElseThrow(() -> new AssertionError("The container %s has no process".formatted(name)));
+    List<ContainerProcess> found = find(pod, name).toList();
+    assertThat(found).as("the main processes of the container %s", name).hasSize(1);
+    return found.getFirst();
   }
 
   /**
    * Finds the main process by its cgroup, whose name is the ID of the container. A probe that runs
    * there has another ID than 1 in the container.
    */
-  static Optional<ContainerProcess> find(Pod pod, String name) {
+  static Stream<ContainerProcess> find(Pod pod, String name) {
     return Containers.statuses(pod)
         .filter(status -> status.getName().equals(name) && status.getContainerID() != null)
         .map(status -> status.getContainerID().replaceFirst("^containerd://", ""))
         .flatMap(id -> all().filter(process -> process.read("cgroup").contains(id)))
-        .filter(ContainerProcess::isMain)
-        .findFirst();
+        .filter(ContainerProcess::isMain);
   }
 
   /** All processes of a pod. */

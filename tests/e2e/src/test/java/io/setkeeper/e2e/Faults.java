@@ -124,6 +124,7 @@ record Faults(Nodes nodes, TestSet set, Bucket bucket, Recording recording) {
   /** A process that was killed meanwhile ignores the repair. */
   private static Optional<Runnable> signal(Pod pod, String container, String signal) {
     return ContainerProcess.find(pod, container)
+        .findFirst()
         .filter(it -> Signals.sendIfAlive(signal, it.pid()).exitCode() == 0)
         .map(it -> () -> Signals.sendIfAlive("CONT", it.pid()));
   }
