@@ -1,5 +1,6 @@
 package io.setkeeper.kubernetes;
 
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.loop.LeaseAge;
 import io.setkeeper.core.state.LeaseView;
@@ -13,10 +14,13 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The Lease for the initiation of the set (coordination.k8s.io/v1). */
+/**
+ * The set's Lease (coordination.k8s.io/v1): its holder during the initiation, and its annotations.
+ */
 final class Leases {
   /** The format of Kubernetes' MicroTime. */
   private static final DateTimeFormatter MICRO_TIME =
@@ -66,5 +70,35 @@ final class Leases {
         .put("acquireTime", MICRO_TIME.format(now))
         .put("renewTime", MICRO_TIME.format(now));
     return lease;
+  }
+
+  /**
+   * Writes an annotation by compare-and-set, and creates the Lease if necessary.
+   *
+   * @param isOutdated whether the present value, which may be empty, is to be replaced
+   * @return the value that the Lease has now
+   */
+  static String annotate(
+      KubernetesClient client,
+      SetScope scope,
+      String key,
+      String text,
+      Predicate<String> isOutdated) {
+    NamespacedApi api = new NamespacedApi(client, scope.namespace());
+    Optional<ObjectNode> found = api.get(Kind.LEASE, scope.recordName());
+    ObjectNode lease =
+        found.orElseGet(
+            () ->
+                Meta.create(
+                    Kind.LEASE.apiVersion(),
+                    Kind.LEASE.kind(),
+                    scope.namespace(),
+                    scope.recordName()));
+    if (isOutdated.test(Meta.annotation(lease, key))) {
+      Json.with(lease, "spec");
+      Json.with(lease, "metadata", "annotations").put(key, text);
+      var _ = found.isPresent() ? api.replace(Kind.LEASE, lease) : api.create(Kind.LEASE, lease);
+    }
+    return Meta.annotation(lease, key);
   }
 }

@@ -31,23 +31,10 @@ public final class ShardReport {
 
   /** Writes the report by compare-and-set, if it has changed. The catalog must be known. */
   public static Outcome write(KubernetesClient client, SetScope config, ClusterSnapshot snapshot) {
-    NamespacedApi api = new NamespacedApi(client, config.namespace());
     String text = text(snapshot);
     try {
-      Optional<ObjectNode> found = api.get(Kind.LEASE, config.recordName());
-      ObjectNode lease =
-          found.orElseGet(
-              () ->
-                  Meta.create(
-                      Kind.LEASE.apiVersion(),
-                      Kind.LEASE.kind(),
-                      config.namespace(),
-                      config.recordName()));
-      if (!Meta.annotation(lease, Annotations.SHARDS_REPORT).equals(text)) {
-        Json.with(lease, "spec");
-        Json.with(lease, "metadata", "annotations").put(Annotations.SHARDS_REPORT, text);
-        var _ = found.isPresent() ? api.replace(Kind.LEASE, lease) : api.create(Kind.LEASE, lease);
-      }
+      var _ =
+          Leases.annotate(client, config, Annotations.SHARDS_REPORT, text, it -> !it.equals(text));
       return new Outcome.Done();
     } catch (ApiException e) {
       return e.outcome();

@@ -62,14 +62,17 @@ class ConvergenceStatusTest {
         "Waiting to give mongo-2 its vote");
   }
 
+  private static Scene withACaughtUpNewcomer() {
+    return Scene.wholeSetOf(2)
+        .replicas(3)
+        .pod(2)
+        .member(Member.newcomer(2, Scene.host(2)))
+        .highestId(2);
+  }
+
   @Test
   void aMemberGetsNoVoteWhileItsPodAndPerhapsItsVolumeAreDeleted() {
-    Scene scene =
-        Scene.wholeSetOf(2)
-            .replicas(3)
-            .pod(2)
-            .member(Member.newcomer(2, Scene.host(2)))
-            .highestId(2);
+    Scene scene = withACaughtUpNewcomer();
     assertThat(scene.decision().reason().what()).isEqualTo("Giving mongo-2 its vote");
 
     Expect.waits(scene.terminating(2), "its pod is being replaced");
@@ -78,12 +81,7 @@ class ConvergenceStatusTest {
 
   @Test
   void aNewPodGetsNoVoteByTheLastHeartbeatOfTheFormerMongod() {
-    Scene scene =
-        Scene.wholeSetOf(2)
-            .replicas(3)
-            .pod(2)
-            .member(Member.newcomer(2, Scene.host(2)))
-            .highestId(2);
+    Scene scene = withACaughtUpNewcomer();
 
     Expect.waits(scene.refuses(2), "has not confirmed that it has the data");
   }
