@@ -25,7 +25,6 @@ import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.modernize.Source;
 import io.setkeeper.manifests.rule.RequestedUser;
 import io.setkeeper.manifests.template.KnownImages;
-import io.setkeeper.manifests.text.ParsedFile;
 import io.setkeeper.manifests.version.VersionTable;
 import io.setkeeper.remote.CommandException;
 import java.nio.file.Path;
@@ -241,9 +240,7 @@ public final class CreateCommand implements Callable<Integer> {
   }
 
   private static Bundle objects(NewSet set, SetFiles files) {
-    return new Bundle(
-        files.manifests().stream().map(it -> ParsedFile.of(it.name(), it.text())).toList(),
-        set.namespace());
+    return Source.bundle(files.manifests(), set.namespace());
   }
 
   private static List<Diagnostic> unsafeVersion(NewSet set, SetFiles files) {

@@ -11,7 +11,6 @@ import io.setkeeper.cli.option.ExitCode;
 import io.setkeeper.cli.option.Streams;
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.state.ExternalAccess;
-import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.modernize.Joined;
 import io.setkeeper.manifests.modernize.Modernizer;
@@ -21,7 +20,6 @@ import io.setkeeper.manifests.modernize.Report;
 import io.setkeeper.manifests.modernize.Result;
 import io.setkeeper.manifests.modernize.Source;
 import io.setkeeper.manifests.rule.Rule;
-import io.setkeeper.manifests.text.ParsedFile;
 import io.setkeeper.remote.CommandException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -127,10 +125,7 @@ public final class ModernizeCommand implements Callable<Integer> {
         monitoring
             .request(
                 rules.kubeContext().map(PrometheusOperator::read).orElse(PrometheusOperator.NONE))
-            .filesFor(
-                new Bundle(
-                    files.stream().map(it -> ParsedFile.of(it.name(), it.text())).toList(),
-                    namespace))
+            .filesFor(Source.bundle(files, namespace))
             .stream()
             .map(it -> new Source(target(Path.of(it.name())).toString(), it.text()))
             .toList();

@@ -10,7 +10,6 @@ import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.engine.RandomSecrets;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.BackupOptions;
-import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.CloudIdentity;
 import io.setkeeper.manifests.model.KubernetesVersion;
 import io.setkeeper.manifests.model.ModernizeOptions;
@@ -18,7 +17,6 @@ import io.setkeeper.manifests.model.Spreading;
 import io.setkeeper.manifests.modernize.Source;
 import io.setkeeper.manifests.template.BackupDisk;
 import io.setkeeper.manifests.template.ImageName;
-import io.setkeeper.manifests.text.ParsedFile;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.ShellWord;
 import io.setkeeper.remote.cluster.KubeContext;
@@ -294,10 +292,8 @@ final class RuleOptions {
 
   /** The commands that let the sets of these files use the cloud identity, if there is one. */
   Optional<String> identitySetup(List<Source> files, String defaultNamespace) {
-    List<ParsedFile> parsed =
-        files.stream().map(it -> ParsedFile.of(it.name(), it.text())).toList();
     return identity()
-        .map(it -> IdentitySetup.of(it, backup, new Bundle(parsed, defaultNamespace), cluster()))
+        .map(it -> IdentitySetup.of(it, backup, Source.bundle(files, defaultNamespace), cluster()))
         .map(IdentitySetup::text);
   }
 }

@@ -10,6 +10,7 @@ import io.setkeeper.manifests.json.PodSelector;
 import io.setkeeper.manifests.model.DeclaredMember;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.pod.SpreadRules;
+import io.setkeeper.manifests.template.ImageName;
 import io.setkeeper.manifests.template.ImageVersion;
 import io.setkeeper.manifests.template.MongodSpec;
 import java.util.ArrayList;
@@ -159,7 +160,7 @@ record AvailabilityItems(DeclaredDeployment of, DeclaredSet set) {
     return of.reported(set, CheckCode.UNSAFE_VERSION, CheckCode.MONGODB_VERSION)
         .orElseGet(
             () ->
-                ImageVersion.withPatch(image).isPresent() || image.contains("@")
+                ImageVersion.withPatch(image).isPresent() || ImageName.isPinned(image)
                     ? Verdict.met(image)
                     : Verdict.unmet(
                         image + " names no patch version, so the members may get different ones",

@@ -41,7 +41,7 @@ public final class Checklist {
   public static List<Checklist> read(
       KubeSession at, Bundle files, List<String> paths, List<Diagnostic> findings) {
     Kube kube = at.kube().caching();
-    List<String> names = files.sets().map(DeclaredDeployment::nameOf).distinct().toList();
+    List<String> names = files.sets().map(DeclaredSet::deploymentName).distinct().toList();
     Map<String, ClusterSurvey> surveys = new HashMap<>();
     return of(
         files,
@@ -67,7 +67,7 @@ public final class Checklist {
             .setsAndRouters()
             .collect(
                 Collectors.groupingBy(
-                    it -> List.of(files.namespace(it.item()), DeclaredDeployment.nameOf(it)),
+                    it -> List.of(files.namespace(it.item()), it.deploymentName()),
                     LinkedHashMap::new,
                     Collectors.toList()));
     return deployments.values().stream()

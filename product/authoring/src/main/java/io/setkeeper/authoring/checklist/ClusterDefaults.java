@@ -130,7 +130,7 @@ public record ClusterDefaults(NewSet set, List<Source> files, List<String> decis
         || BackupDisk.volumeFor(data).isPresent()) {
       return this;
     }
-    Optional<Quantity> size = Optional.of(volumeForCopy(data));
+    Optional<Quantity> size = Optional.of(BackupDisk.volumeForCopy(data));
     String image = set.members().image();
     if (options().choosesRestoreTestJob(image)) {
       return with(
@@ -145,10 +145,6 @@ public record ClusterDefaults(NewSet set, List<Source> files, List<String> decis
   /** The size up to which a volume grows, unless its owner sets another. */
   static String maxStorage(long data) {
     return Math.max(1, Math.ceilDiv(data, GIB)) * GROWTH + "Gi";
-  }
-
-  static Quantity volumeForCopy(long data) {
-    return Quantity.parse(Math.max(1, Math.ceilDiv(data + data / 2, GIB)) + "Gi").orElseThrow();
   }
 
   private ModernizeOptions options() {

@@ -29,12 +29,8 @@ record DeclaredDeployment(
     ClusterSurvey survey,
     FixCommands commands) {
 
-  static String nameOf(DeclaredSet part) {
-    return part.cluster().orElse(part.name());
-  }
-
   String name() {
-    return nameOf(parts.getFirst());
+    return parts.getFirst().deploymentName();
   }
 
   /** The parts that have data. */

@@ -124,7 +124,7 @@ record StorageItems(DeclaredDeployment of, DeclaredSet set) {
       return Verdict.met("no copy of the data goes to a node's disk");
     }
     long data = BackupDisk.largest(set.pvcs());
-    String size = ClusterDefaults.volumeForCopy(data).text();
+    String size = BackupDisk.volumeForCopy(data).text();
     String remedy =
         isInMember
             ? of.commands().edit("--backup-work-volume " + size, "backup.workVolume.size=" + size)

@@ -9,7 +9,6 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.modernize.Source;
 import io.setkeeper.manifests.rule.ExternalRoutes;
-import io.setkeeper.manifests.text.ParsedFile;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.KubeContext;
@@ -27,10 +26,7 @@ import tools.jackson.databind.JsonNode;
 public record LiveChecks(KubeContext context, Bundle files) {
   /** The checks of these files, whose objects are in this namespace unless they name another. */
   public static LiveChecks of(KubeContext context, List<Source> files, String namespace) {
-    return new LiveChecks(
-        context,
-        new Bundle(
-            files.stream().map(it -> ParsedFile.of(it.name(), it.text())).toList(), namespace));
+    return new LiveChecks(context, Source.bundle(files, namespace));
   }
 
   /**

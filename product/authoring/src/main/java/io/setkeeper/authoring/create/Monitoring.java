@@ -62,7 +62,7 @@ public record Monitoring(
     Map<String, String> texts = new LinkedHashMap<>();
     Set<String> seen = new HashSet<>();
     for (DeclaredSet set : files.sets().toList()) {
-      if (seen.add(files.namespace(set.item()) + "/" + nameOf(set))
+      if (seen.add(files.namespace(set.item()) + "/" + set.deploymentName())
           && selecting("PodMonitor", "selector", set, files).findAny().isEmpty()) {
         texts.merge(beside(set, OWN_FILE), own(set, files), "%s---\n%s"::formatted);
       }
@@ -75,10 +75,6 @@ public record Monitoring(
 
   private static String beside(DeclaredSet set, String name) {
     return Path.of(set.item().file()).resolveSibling(name).toString();
-  }
-
-  private static String nameOf(DeclaredSet set) {
-    return set.cluster().orElse(set.name());
   }
 
   private static Stream<Item> selecting(String kind, String field, DeclaredSet set, Bundle files) {
@@ -180,7 +176,8 @@ public record Monitoring(
 
   private static String head(
       String apiVersion, String kind, DeclaredSet set, String suffix, Map<String, String> labels) {
-    ObjectNode object = Meta.create(apiVersion, kind, set.item().namespace(), nameOf(set) + suffix);
+    ObjectNode object =
+        Meta.create(apiVersion, kind, set.item().namespace(), set.deploymentName() + suffix);
     new TreeMap<>(labels)
         .forEach((key, value) -> Json.with(object, "metadata", "labels").put(key, value));
     return Yaml.block(object);

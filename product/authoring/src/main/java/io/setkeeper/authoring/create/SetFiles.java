@@ -313,8 +313,7 @@ public record SetFiles(List<Source> manifests, String secrets, List<Diagnostic> 
     }
 
     private static Bundle bundle(NewSet set, Stream<Source> files) {
-      return new Bundle(
-          files.map(it -> ParsedFile.of(it.name(), it.text())).toList(), set.namespace());
+      return Source.bundle(files.toList(), set.namespace());
     }
   }
 }

@@ -64,11 +64,7 @@ final class ReloaderCheck implements Check {
                 "--sslCAFile")
             .flatMap(it -> pod.serverFile(it).stream());
     Stream<SecretEntry> passwords =
-        pod.sidecars().stream()
-            .flatMap(
-                it ->
-                    SecretEntry.ofVariable(it, List.of("MONGODB_PASSWORD", "MONGO_PASSWORD"))
-                        .stream());
+        pod.sidecars().stream().flatMap(it -> SecretEntry.ofPassword(it).stream());
     return Stream.concat(
         Stream.concat(files, passwords).map(SecretEntry::secret),
         ActiveTlsSecret.of(pod).stream().flatMap(it -> Stream.of(it.issued(), it.name())));

@@ -36,7 +36,7 @@ final class VersionCheck implements Check {
   }
 
   private static boolean lacksVersion(String image) {
-    return KnownImages.isMongod(image) && !image.contains("@") && !hasNumber(image);
+    return KnownImages.isMongod(image) && !ImageName.isPinned(image) && !hasNumber(image);
   }
 
   private static boolean hasNumber(String image) {

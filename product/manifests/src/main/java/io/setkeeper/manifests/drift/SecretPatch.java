@@ -44,10 +44,7 @@ public final class SecretPatch {
           case KEY_FILE -> ofFiles(pod, "--keyFile");
           case PASSWORD ->
               pod.sidecars().stream()
-                  .flatMap(
-                      it ->
-                          SecretEntry.ofVariable(it, List.of("MONGODB_PASSWORD", "MONGO_PASSWORD"))
-                              .stream())
+                  .flatMap(it -> SecretEntry.ofPassword(it).stream())
                   .map(SecretEntry::secret);
           case CERTIFICATES ->
               ofFiles(

@@ -87,9 +87,14 @@ public record DeclaredSet(
         && !Meta.annotation(item.tree(), Annotations.DIRECT_CLIENTS).equals("true");
   }
 
+  /** The name of its sharded cluster, or else its own. */
+  public String deploymentName() {
+    return cluster().orElse(name());
+  }
+
   /** The name of the Secret with the repository. The sets of a cluster share it. */
   public String backupSecret() {
-    return cluster().orElse(name()) + "-backup";
+    return deploymentName() + "-backup";
   }
 
   private static SortedMap<String, String> sorted(Map<String, String> labels) {

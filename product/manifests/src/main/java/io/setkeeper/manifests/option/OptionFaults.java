@@ -4,6 +4,7 @@ import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Spelling;
+import io.setkeeper.manifests.template.KnownImages;
 import io.setkeeper.manifests.template.MongodCommand;
 import io.setkeeper.manifests.template.MongodOption;
 import io.setkeeper.manifests.template.MongodSpec;
@@ -114,7 +115,7 @@ public final class OptionFaults {
             .min(Comparator.comparingInt(it -> Spelling.distance(typed, simple(it))));
     boolean mayHaveMore =
         !command.isExact()
-            || spec.container().image().matches(".*(enterprise|percona).*")
+            || KnownImages.hasMoreOptions(spec.container().image())
             || spec.version().filter(it -> !it.isSince(5, 0)).isPresent();
     if (nearest.isEmpty() && mayHaveMore) {
       return Optional.empty();

@@ -7,6 +7,7 @@ import io.setkeeper.manifests.model.Spelling;
 import io.setkeeper.manifests.option.SettingTable.Parameter;
 import io.setkeeper.manifests.option.SettingTable.Row;
 import io.setkeeper.manifests.template.ConfigFile;
+import io.setkeeper.manifests.template.KnownImages;
 import io.setkeeper.manifests.template.MongodOption;
 import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.OptionTable;
@@ -35,7 +36,7 @@ public final class SettingFaults {
 
   private final DeclaredSet set;
   private final MongodSpec spec;
-  private final boolean hasMore;
+  private final boolean hasMoreOptions;
 
   /** The version whose rules are known for this server; empty if there is none. */
   private final Optional<String> tested;
@@ -45,11 +46,11 @@ public final class SettingFaults {
   private SettingFaults(DeclaredSet set) {
     this.set = set;
     this.spec = set.member();
-    this.hasMore = spec.container().image().matches(".*(enterprise|percona).*");
+    this.hasMoreOptions = KnownImages.hasMoreOptions(spec.container().image());
     this.tested =
         spec.version()
             .map(Object::toString)
-            .filter(it -> it.matches("[78]\\.0") && !hasMore)
+            .filter(it -> it.matches("[78]\\.0") && !hasMoreOptions)
             .filter(_ -> spec.command().server().equals("mongod"));
   }
 
@@ -108,7 +109,7 @@ public final class SettingFaults {
 
   /** An older version accepts a removed value, and its data may depend on that. */
   private void checkValue(Setting setting) {
-    if ((hasMore && setting.name().equals("storageEngine"))
+    if ((hasMoreOptions && setting.name().equals("storageEngine"))
         || RemovedOptions.of("--" + setting.name(), setting.value()).isPresent()) {
       return;
     }
@@ -239,7 +240,7 @@ public final class SettingFaults {
               .or(
                   () ->
                       known.stream()
-                          .filter(it -> it.endsWith("." + last) && !hasMore)
+                          .filter(it -> it.endsWith("." + last) && !hasMoreOptions)
                           .min(Comparator.comparingInt(it -> Spelling.distance(name, it)))));
     }
     return Optional.empty();

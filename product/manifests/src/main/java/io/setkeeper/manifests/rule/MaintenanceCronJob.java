@@ -71,19 +71,15 @@ public final class MaintenanceCronJob {
     return owner.substring(0, 32 + end.length() <= LONGEST_NAME ? 32 : 29) + end;
   }
 
-  /** The set, or its sharded cluster. */
-  static String target(DeclaredSet set) {
-    return set.cluster().orElse(set.name());
-  }
-
   /** The name of the CronJob and of its ServiceAccount. */
   static String name(DeclaredSet set) {
-    return nameFor(target(set));
+    return nameFor(set.deploymentName());
   }
 
   static String head(String apiVersion, String kind, String name, DeclaredSet set) {
     return Names.head(apiVersion, kind, name, set)
-        + "  labels:\n    %s: %s\n".formatted(Labels.MAINTENANCE_OF, Scalars.text(target(set)));
+        + "  labels:\n    %s: %s\n"
+            .formatted(Labels.MAINTENANCE_OF, Scalars.text(set.deploymentName()));
   }
 
   /** The object of this kind and name, if the files have it with the label. */
@@ -105,9 +101,9 @@ public final class MaintenanceCronJob {
     if (!owns(present.get().tree())) {
       throw new UnusableManifest(
           "%s in %s has a name that the maintenance of %s needs"
-              .formatted(present.get(), present.get().file(), target(set)),
+              .formatted(present.get(), present.get().file(), set.deploymentName()),
           "Rename it. If it is meant for that, give it the label %s: %s"
-              .formatted(Labels.MAINTENANCE_OF, target(set)));
+              .formatted(Labels.MAINTENANCE_OF, set.deploymentName()));
     }
     return Stream.empty();
   }
@@ -141,7 +137,8 @@ public final class MaintenanceCronJob {
                     karpenter.sh/do-not-disrupt: "true"
                 spec:
         """
-            .formatted(Scalars.text(schedule), Labels.MAINTENANCE_OF, Scalars.text(target(set)))
+            .formatted(
+                Scalars.text(schedule), Labels.MAINTENANCE_OF, Scalars.text(set.deploymentName()))
         + (Yaml.block(podFields(set, bundle)) + "\n" + container(set)).indent(10);
   }
 
@@ -228,6 +225,6 @@ public final class MaintenanceCronJob {
         - name: tmp
           emptyDir: {}
         """
-        .formatted(Yaml.block(image).indent(2).strip(), Scalars.text(target(set)));
+        .formatted(Yaml.block(image).indent(2).strip(), Scalars.text(set.deploymentName()));
   }
 }

@@ -150,8 +150,7 @@ public final class MaintenancePermissions implements Rule.OfSet {
             .map(it -> it.item().tree())
             .toList();
     return declared.isEmpty()
-        ? Stream.of(
-            Meta.create("apps/v1", "StatefulSet", "", MaintenanceCronJob.target(set) + "-router"))
+        ? Stream.of(Meta.create("apps/v1", "StatefulSet", "", set.deploymentName() + "-router"))
         : declared.stream();
   }
 
@@ -164,7 +163,7 @@ public final class MaintenancePermissions implements Rule.OfSet {
    * auth on}.
    */
   private static String secretRules(DeclaredSet set) {
-    String target = MaintenanceCronJob.target(set);
+    String target = set.deploymentName();
     Stream<String> usual = Stream.of(target + "-auth", target + "-ca", target + "-tls");
     String certificate =
         set.template()

@@ -70,9 +70,7 @@ final class MaintenanceRequest implements Rule.OfSet {
     return bundle.items().stream()
         .filter(it -> bundle.together(it, set.item()))
         .filter(
-            it ->
-                MaintenanceCronJob.target(set)
-                    .equals(Meta.labels(it.tree()).get(Labels.MAINTENANCE_OF)))
+            it -> set.deploymentName().equals(Meta.labels(it.tree()).get(Labels.MAINTENANCE_OF)))
         .map(
             it ->
                 Step.of(

@@ -43,7 +43,7 @@ public record RequestedUser(
 
   @Override
   public Stream<Step> due(DeclaredSet set, Bundle bundle, ModernizeOptions options) {
-    String owner = set.cluster().orElse(set.name());
+    String owner = set.deploymentName();
     String suffix = user.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
     String secret = suffix.startsWith(owner + "-") ? suffix : owner + "-" + suffix;
     JsonNode before = set.item().tree();

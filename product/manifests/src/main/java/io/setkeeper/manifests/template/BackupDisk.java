@@ -49,9 +49,13 @@ public final class BackupDisk {
 
   /** The same for a data volume of so many bytes. */
   public static Optional<Quantity> volumeFor(long data) {
-    return data > MOST_ON_NODE
-        ? Quantity.parse(Math.ceilDiv(data + data / 2, 1L << 30) + "Gi")
-        : Optional.empty();
+    return data > MOST_ON_NODE ? Optional.of(volumeForCopy(data)) : Optional.empty();
+  }
+
+  /** The size of that volume, even if a node's disk has room. */
+  public static Quantity volumeForCopy(long data) {
+    return Quantity.parse(Math.max(1, Math.ceilDiv(data + data / 2, 1L << 30)) + "Gi")
+        .orElseThrow();
   }
 
   /**

@@ -20,7 +20,7 @@ public final class BackupImageName {
     // A digest is that of the sidecar's image.
     String tagged = sidecar.replaceFirst("(:[^/@]+)@.*$", "$1");
     return Optional.of(tagged)
-        .filter(name -> !name.contains("@") && ImageName.repository(name).endsWith("/keeper"))
+        .filter(name -> !ImageName.isPinned(name) && ImageName.repository(name).endsWith("/keeper"))
         .map(name -> name.replaceFirst("/keeper(?=:|$)", "/backup"));
   }
 

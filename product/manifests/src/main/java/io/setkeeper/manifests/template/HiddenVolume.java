@@ -26,12 +26,7 @@ public record HiddenVolume(String directory) {
    * directory, so a set that runs only there has none.
    */
   public static Optional<HiddenVolume> in(PodTemplate template, List<JsonNode> pods) {
-    List<String> containers =
-        pods.stream()
-            .flatMap(it -> Fields.objects(it, "status", "containerStatuses").stream())
-            .flatMap(it -> Fields.optional(it, "containerID").stream())
-            .toList();
-    if (!containers.isEmpty() && containers.stream().allMatch(it -> it.startsWith("cri-o://"))) {
+    if (runOnCrio(pods)) {
       return Optional.empty();
     }
     return Stream.concat(Stream.of(template.spec()), pods.stream().map(it -> it.path("spec")))
@@ -41,7 +36,16 @@ public record HiddenVolume(String directory) {
 
   /** That of a pod that exists. */
   public static Optional<HiddenVolume> in(JsonNode pod, ConfigMaps configMaps) {
-    return in(new PodTemplate(pod.path("spec"), configMaps), List.of(pod));
+    return in(new PodTemplate(pod.path("spec"), configMaps)).filter(_ -> !runOnCrio(List.of(pod)));
+  }
+
+  private static boolean runOnCrio(List<JsonNode> pods) {
+    List<String> containers =
+        pods.stream()
+            .flatMap(it -> Fields.objects(it, "status", "containerStatuses").stream())
+            .flatMap(it -> Fields.optional(it, "containerID").stream())
+            .toList();
+    return !containers.isEmpty() && containers.stream().allMatch(it -> it.startsWith("cri-o://"));
   }
 
   /** That of a pod's spec. Only a pod with a suspicious mount has its config file read. */

@@ -56,7 +56,7 @@ public final class ImageVersion {
    * {@code mongo:8} do. {@code mongo:8.0} moves only within its release.
    */
   public static boolean floats(String image) {
-    if (image.contains("@")) {
+    if (ImageName.isPinned(image)) {
       return false;
     }
     Matcher tag = TAG.matcher(ImageName.tag(image));

@@ -53,4 +53,9 @@ public final class KnownImages {
   private static boolean isOurs(String image, String name) {
     return ("/" + ImageName.repository(image)).endsWith("/setkeeper/" + name);
   }
+
+  /** Whether an image has a build with options that MongoDB Community lacks. */
+  public static boolean hasMoreOptions(String image) {
+    return image.matches(".*(enterprise|percona).*");
+  }
 }

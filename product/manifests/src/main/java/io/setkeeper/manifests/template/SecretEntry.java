@@ -42,6 +42,11 @@ public record SecretEntry(String secret, String key) {
             });
   }
 
+  /** The entry with a sidecar's password. */
+  public static Optional<SecretEntry> ofPassword(Container sidecar) {
+    return ofVariable(sidecar, List.of("MONGODB_PASSWORD", "MONGO_PASSWORD"));
+  }
+
   /** The entry that a container's variable comes from; the first of these names counts. */
   public static Optional<SecretEntry> ofVariable(Container container, List<String> names) {
     return names.stream()

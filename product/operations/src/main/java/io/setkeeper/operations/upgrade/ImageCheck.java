@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -136,13 +137,17 @@ final class ImageCheck implements AutoCloseable {
   }
 
   private void start(List<Wanted> wanted) {
-    for (Wanted first : wanted) {
-      Ref pod = podOf(first.set());
-      List<Wanted> own = wanted.stream().filter(it -> podOf(it.set()).equals(pod)).toList();
-      if (own.indexOf(first) == 0 && !pods.containsKey(pod)) {
-        create(pod, first.set(), own.stream().map(Wanted::image).distinct().toList());
-      }
-    }
+    wanted.stream()
+        .collect(
+            Collectors.groupingBy(it -> podOf(it.set()), LinkedHashMap::new, Collectors.toList()))
+        .forEach(
+            (pod, own) -> {
+              // After a transient error, this runs again.
+              if (!pods.containsKey(pod)) {
+                create(
+                    pod, own.getFirst().set(), own.stream().map(Wanted::image).distinct().toList());
+              }
+            });
   }
 
   private void create(Ref pod, ObservedSet set, List<String> images) {

@@ -113,8 +113,7 @@ record Diagnosis(
   /** A rotation authenticates with the key file, so it does not need the current password. */
   private Diagnostic password(Server server) {
     Container sidecar = server.spec().sidecars().getFirst();
-    Optional<SecretEntry> entry =
-        SecretEntry.ofVariable(sidecar, List.of("MONGODB_PASSWORD", "MONGO_PASSWORD"));
+    Optional<SecretEntry> entry = SecretEntry.ofPassword(sidecar);
     boolean canRotate =
         entry.isPresent() && sidecar.hasVariable("SETKEEPER_KEY_FILE") && !server.rejectsKeyFile();
     return StatusCode.PASSWORD_REJECTED.error(

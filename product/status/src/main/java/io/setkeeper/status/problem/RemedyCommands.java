@@ -40,12 +40,7 @@ public record RemedyCommands(RuntimeTarget runtime, String namespace) {
    */
   public String asAdmin(PodTemplate pod, Optional<Principal> admin) {
     Optional<SecretEntry> password =
-        pod.sidecars().stream()
-            .flatMap(
-                it ->
-                    SecretEntry.ofVariable(it, List.of("MONGODB_PASSWORD", "MONGO_PASSWORD"))
-                        .stream())
-            .findFirst();
+        pod.sidecars().stream().flatMap(it -> SecretEntry.ofPassword(it).stream()).findFirst();
     if (password.isEmpty() || admin.filter(it -> it.database().equals("admin")).isEmpty()) {
       return "MONGODB_USERNAME=\"${ADMIN_USERNAME:?}\" MONGODB_PASSWORD=\"${ADMIN_PASSWORD:?}\" ";
     }
