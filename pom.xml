@@ -36,6 +36,7 @@
     <module>product/authoring</module>
     <module>product/operations</module>
     <module>product/restore</module>
+    <module>product/rehearsal</module>
     <module>product/maintenance</module>
     <module>product/web</module>
     <module>product/glusterfs</module>
@@ -233,6 +234,11 @@
       <dependency>
         <groupId>io.setkeeper</groupId>
         <artifactId>setkeeper-restore</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.setkeeper</groupId>
+        <artifactId>setkeeper-rehearsal</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

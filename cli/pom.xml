@@ -26,7 +26,7 @@
     </dependency>
     <dependency>
       <groupId>io.setkeeper</groupId>
-      <artifactId>setkeeper-restore</artifactId>
+      <artifactId>setkeeper-rehearsal</artifactId>
     </dependency>
     <dependency>
       <groupId>io.setkeeper</groupId>

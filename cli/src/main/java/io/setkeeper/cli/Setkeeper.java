@@ -3,6 +3,7 @@ package io.setkeeper.cli;
 import io.setkeeper.cli.backup.AtCommand;
 import io.setkeeper.cli.backup.BackupCommand;
 import io.setkeeper.cli.backup.BackupListCommand;
+import io.setkeeper.cli.backup.RehearseCommand;
 import io.setkeeper.cli.backup.RestoreCommand;
 import io.setkeeper.cli.change.DeleteCommand;
 import io.setkeeper.cli.change.DrainCommand;
@@ -45,8 +46,8 @@ import io.setkeeper.cli.status.StatusCommand;
 import io.setkeeper.cli.status.UiCommand;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.server.Dist;
-import io.setkeeper.server.train.Rehearsal;
 import io.setkeeper.server.train.Training;
+import io.setkeeper.server.train.TrainingRun;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -98,6 +99,7 @@ record Setkeeper(Environment environment) implements Streams.Root {
           BackupListCommand.class,
           RestoreCommand.class,
           AtCommand.class,
+          RehearseCommand.class,
           DownCommand.class,
           CreateCommand.class,
           AddCommand.class,
@@ -114,7 +116,7 @@ record Setkeeper(Environment environment) implements Streams.Root {
           ServeCommand.class,
           ControlCommand.class,
           TrainCommand.class,
-          RehearseCommand.class);
+          TrainingRunCommand.class);
 
   /**
    * The parser for some arguments. It has only the command that they name, if any: reading the
@@ -251,13 +253,14 @@ record Setkeeper(Environment environment) implements Streams.Root {
   }
 
   /**
-   * {@code setkeeper rehearse}: runs several commands in one JVM, because a cache records only one.
+   * {@code setkeeper training-run}: runs several commands in one JVM, because a cache records only
+   * one.
    */
   @Command(
-      name = "rehearse",
+      name = "training-run",
       hidden = true,
       description = "Runs the commands that the class caches are made for. Called by train.")
-  static final class RehearseCommand implements Callable<Integer> {
+  static final class TrainingRunCommand implements Callable<Integer> {
 
     @Mixin private Streams streams = new Streams();
 
@@ -266,12 +269,12 @@ record Setkeeper(Environment environment) implements Streams.Root {
 
     @Override
     public Integer call() throws IOException {
-      Rehearsal rehearsal = new Rehearsal(directory);
-      int code = run(rehearsal.up());
+      TrainingRun training = new TrainingRun(directory);
+      int code = run(training.up());
       if (code != ExitCode.OK) {
         return code;
       }
-      for (List<String> command : rehearsal.afterUp()) {
+      for (List<String> command : training.afterUp()) {
         // On a busy machine, status may find the set not healthy. It has loaded its classes anyway.
         if (run(command) == ExitCode.WRONG) {
           return ExitCode.WRONG;

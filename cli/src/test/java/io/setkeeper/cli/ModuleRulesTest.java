@@ -270,6 +270,13 @@ class ModuleRulesTest {
               Map.entry("operations", operationsOn("history", "engine", "authoring")),
               Map.entry("restore", operationsOn("engine", "authoring", "operations")),
               Map.entry(
+                  "rehearsal",
+                  Stream.concat(
+                          operationsOn("system", "engine", "authoring", "operations", "restore")
+                              .stream(),
+                          Stream.of("com.mongodb.", "org.bson."))
+                      .toList()),
+              Map.entry(
                   "maintenance",
                   List.of(
                       "io.setkeeper.manifests.model.ApiException",

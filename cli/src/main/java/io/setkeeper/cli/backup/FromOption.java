@@ -333,7 +333,7 @@ final class FromOption {
     }
   }
 
-  private static StoredSets select(StoredSets all, SetOption set, Optional<String> into) {
+  static StoredSets select(StoredSets all, SetOption set, Optional<String> into) {
     // Restored sets may back up to the same repository. A namespace gets its own set back.
     Optional<String> own =
         into.filter(
@@ -362,7 +362,7 @@ final class FromOption {
         anyNode);
   }
 
-  private static String backupImageBeside(String sidecar) {
+  static String backupImageBeside(String sidecar) {
     return BackupImageName.beside(sidecar, Dist.ofProcess().version())
         .orElseThrow(
             () ->

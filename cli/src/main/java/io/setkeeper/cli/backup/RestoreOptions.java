@@ -6,6 +6,7 @@ import io.setkeeper.cli.option.Streams;
 import io.setkeeper.cli.option.TargetOptions;
 import io.setkeeper.operations.storage.resize.ResizeRequest;
 import io.setkeeper.remote.CommandException;
+import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.KubeSession;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.restore.common.RestoreRequest;
@@ -164,17 +165,12 @@ final class RestoreOptions {
    * @throws CommandException if one of them can't be used
    */
   RestoreRequest request(String time, boolean readOnly, Optional<Integer> replicas) {
-    checkName("--into", into, NAMESPACE);
+    check(into, replicas);
     checkName("--service-account", account, ACCOUNT);
     if (account.isPresent() && into.isEmpty()) {
       throw new CommandException(
           "--service-account needs --into",
           "Specify the ServiceAccount's namespace: --into NAMESPACE");
-    }
-    if (replicas.filter(count -> count < 1 || count > MOST_MEMBERS).isPresent()) {
-      throw new CommandException(
-          "A replica set can't have %d members".formatted(replicas.get()),
-          "Use --replicas 1 to " + MOST_MEMBERS);
     }
     return new RestoreRequest(
         RestoreTime.target(time, Instant.now(), ZoneId.systemDefault()),
@@ -184,7 +180,21 @@ final class RestoreOptions {
         account,
         replicas,
         storage.map(ResizeRequest::parseSize),
-        streams.environment().get(BackupSettings.ANYWAY).filter(Boolean::parseBoolean).isPresent());
+        isAnyway(streams.environment()));
+  }
+
+  /** Checks the values of {@code --into} and {@code --replicas}. */
+  static void check(Optional<String> into, Optional<Integer> replicas) {
+    checkName("--into", into, NAMESPACE);
+    if (replicas.filter(count -> count < 1 || count > MOST_MEMBERS).isPresent()) {
+      throw new CommandException(
+          "A replica set can't have %d members".formatted(replicas.get()),
+          "Use --replicas 1 to " + MOST_MEMBERS);
+    }
+  }
+
+  static boolean isAnyway(Environment environment) {
+    return environment.get(BackupSettings.ANYWAY).filter(Boolean::parseBoolean).isPresent();
   }
 
   private static void checkName(String option, Optional<String> name, Pattern valid) {

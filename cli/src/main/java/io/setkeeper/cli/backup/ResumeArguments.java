@@ -22,7 +22,8 @@ final class ResumeArguments {
           "--state",
           "--yes",
           "--dry-run",
-          "--timeout");
+          "--timeout",
+          "--output");
 
   private static final Pattern URL_CREDENTIALS = Pattern.compile("(?<=://)[^/@:]*:.*@");
 

@@ -3,20 +3,18 @@ package io.setkeeper.cli.change;
 import io.setkeeper.cli.operation.StepOptions;
 import io.setkeeper.cli.option.KubernetesPermissions;
 import io.setkeeper.cli.option.Streams;
-import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.cli.option.TargetVersionOptions;
 import io.setkeeper.engine.Operation;
-import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.manifests.drift.Aspect;
-import io.setkeeper.manifests.template.ImageVersion;
-import io.setkeeper.manifests.version.VersionTable;
+import io.setkeeper.operations.backup.BackupProcedure;
 import io.setkeeper.operations.upgrade.TargetVersion;
 import io.setkeeper.operations.upgrade.UpgradeOperation;
-import io.setkeeper.operations.upgrade.UpgradeRequest;
 import io.setkeeper.remote.CommandException;
-import io.setkeeper.server.SandboxBinaries;
-import io.setkeeper.server.SandboxTarget;
+import io.setkeeper.remote.ShellWord;
+import io.setkeeper.remote.cluster.MongoDeployment;
+import io.setkeeper.status.backup.LastRehearsal;
 import io.setkeeper.system.ShutdownSignal;
-import java.util.HashMap;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -104,78 +102,55 @@ public final class UpgradeCommand implements Callable<Integer> {
       throw new CommandException("--via needs --to", "Specify the target version, or omit --via");
     }
     backupFirst.check();
-    Optional<TargetVersion> target = to.map(this::target);
-    target.ifPresent(UpgradeCommand::checkImages);
+    Optional<TargetVersion> target = to.map(it -> TargetVersionOptions.parse(it, image, via));
     AtomicReference<Optional<Operation>> running = new AtomicReference<>(Optional.empty());
     // A signal deletes the pod of the image check. The upgrade itself can be resumed.
     try (ShutdownSignal.Action _ =
         ShutdownSignal.then("image-check", () -> running.get().ifPresent(Operation::abort))) {
       return steps.runAfter(
           Aspect.VERSION,
-          (opened, isDryRun) -> backupFirst.before(opened, isDryRun, !back),
+          (opened, isDryRun) -> {
+            to.filter(_ -> isDryRun)
+                .flatMap(it -> aboutRehearsal(opened, it))
+                .ifPresent(streams::println);
+            backupFirst.before(opened, isDryRun, !back);
+          },
           KubernetesPermissions.TO_UPGRADE,
           on -> {
             Operation operation =
                 back
                     ? UpgradeOperation.back(on, image, !noImageCheck)
-                    : UpgradeOperation.of(on, request(on, target), !noImageCheck);
+                    : UpgradeOperation.of(
+                        on,
+                        TargetVersionOptions.request(
+                            on.runtime(), target, finish, mongod, streams::println),
+                        !noImageCheck);
             running.set(Optional.of(operation));
             return operation;
           });
     }
   }
 
-  private TargetVersion target(String version) {
-    return MongoVersion.parse(version)
-        .filter(release -> version.matches("[0-9]+(\\.[0-9]+){1,2}"))
-        .map(release -> new TargetVersion(release, version, image, imagesBefore(release)))
-        .orElseThrow(
-            () ->
-                new CommandException(
-                    "'%s' is not a MongoDB version".formatted(version),
-                    "Use a version such as 8.0 or " + VersionTable.BUILT_IN.defaultVersion()));
-  }
-
-  private Map<MongoVersion, String> imagesBefore(MongoVersion last) {
-    Map<MongoVersion, String> images = new HashMap<>();
-    via.forEach((release, named) -> images.put(onTheWay(release, named, last), named));
-    return images;
-  }
-
-  private static MongoVersion onTheWay(String release, String named, MongoVersion last) {
-    return MongoVersion.parse(release)
-        .filter(it -> it.toString().equals(release) && it.compareTo(last) < 0 && !named.isBlank())
-        .orElseThrow(
-            () ->
-                new CommandException(
-                    "--via %s=%s does not name a version before %s and its image"
-                        .formatted(release, named, last),
-                    "Write it as --via 7.0=IMAGE. For the target version, use --mongodb-image"));
-  }
-
-  private static void checkImages(TargetVersion target) {
-    target.image().ifPresent(named -> checkImage(named, target.release()));
-    target.via().forEach((release, named) -> checkImage(named, release));
-  }
-
-  /** No upgrade leads to a release before 4.4, so a lower number is the image's own. */
-  private static void checkImage(String named, MongoVersion release) {
-    Optional<MongoVersion> other =
-        ImageVersion.of(named).filter(it -> it.isSince(4, 4) && !it.equals(release));
-    if (other.isPresent()) {
-      throw new CommandException(
-          "The tag of %s names MongoDB %s, not %s".formatted(named, other.get(), release),
-          "Specify an image of %s. If this one has it, specify it by its digest, without the tag"
-              .formatted(release));
+  /** The last rehearsal, and how to rehearse this upgrade; empty for a set without backups. */
+  private Optional<String> aboutRehearsal(MongoDeployment opened, String version) {
+    if (BackupProcedure.backups(opened.kube(), opened.users()).isEmpty()) {
+      return Optional.empty();
     }
-  }
-
-  private UpgradeRequest request(OperationTarget on, Optional<TargetVersion> target) {
-    return new UpgradeRequest(
-        target,
-        finish,
-        on.runtime() instanceof SandboxTarget sandbox
-            ? new SandboxBinaries(sandbox, mongod, streams::println)::provide
-            : (_, _) -> {});
+    Optional<LastRehearsal> last = LastRehearsal.read(opened);
+    String note =
+        last.map(it -> "Note: The last rehearsal " + it.text(Instant.now()))
+            .orElse("Note: No rehearsal is recorded");
+    if (last.filter(it -> it.hasPassed() && it.upgrade().equals(Optional.of(version)))
+        .isPresent()) {
+      return Optional.of(note);
+    }
+    return Optional.of(
+        "%s. To try this upgrade on a copy: setkeeper rehearse %s --upgrade-to %s%s%s"
+            .formatted(
+                note,
+                opened.ref(),
+                version,
+                image.map(it -> " --upgrade-image " + ShellWord.of(it)).orElse(""),
+                opened.runtime().options(opened.namespace())));
   }
 }

@@ -115,7 +115,10 @@ public final class CheckCommand implements Callable<Integer> {
     }
     List<Diagnostic> all = findings(objects, found, live.storageClasses(objects));
     return report(
-        all, at.runtime().isLocal() ? List.of() : Checklist.read(at, objects, paths, all));
+        all,
+        at.runtime().isLocal()
+            ? List.of()
+            : Checklist.read(at, objects, paths, all, Instant.now()));
   }
 
   private static LocalDate today() {

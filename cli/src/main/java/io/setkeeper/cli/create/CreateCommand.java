@@ -160,7 +160,7 @@ public final class CreateCommand implements Callable<Integer> {
         rules
             .kubeContext()
             .filter(_ -> !writesValues)
-            .map(it -> ClusterSurvey.read(it, asked.namespace()));
+            .map(it -> ClusterSurvey.read(it, asked.namespace(), Instant.now()));
     ClusterDefaults decided =
         survey.map(it -> ClusterDefaults.of(fitted, it)).orElse(ClusterDefaults.none(fitted));
     NewSet set = decided.set();

@@ -14,6 +14,7 @@ import io.setkeeper.restore.DeploymentInventory;
 import io.setkeeper.status.DeploymentStatus;
 import io.setkeeper.status.StatusSession;
 import io.setkeeper.status.UserOutput;
+import io.setkeeper.status.backup.LastRehearsal;
 import io.setkeeper.status.overview.Overview;
 import io.setkeeper.status.overview.OverviewJson;
 import io.setkeeper.status.view.Colours;
@@ -100,10 +101,18 @@ public final class StatusCommand implements Callable<Integer> {
         status = reading.status();
         DeploymentInventory unfinished =
             DeploymentInventory.read(deployment, reading.reader(), status);
+        Optional<LastRehearsal> rehearsal = LastRehearsal.read(deployment);
         List<String> footer =
-            Stream.concat(unfinished.lines().stream(), reading.source().notes().stream()).toList();
+            Stream.of(
+                    rehearsal.map(it -> "Last rehearsal: " + it.text(Instant.now())).stream(),
+                    unfinished.lines().stream(),
+                    reading.source().notes().stream())
+                .flatMap(it -> it)
+                .toList();
         if (format.isJson()) {
-          print(unfinished.addTo(reading.source().addTo(status.json())));
+          ObjectNode json = unfinished.addTo(reading.source().addTo(status.json()));
+          rehearsal.ifPresent(it -> json.set("rehearsal", it.json()));
+          print(json);
         } else if (watch) {
           display.update(status, footer);
         } else {

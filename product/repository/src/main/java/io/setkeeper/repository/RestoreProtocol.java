@@ -27,6 +27,9 @@ public final class RestoreProtocol {
   /** The variable with the members' {@link io.setkeeper.core.backup.FileOptions}. */
   public static final String FILE_OPTIONS = "SETKEEPER_RESTORE_FILE_OPTIONS";
 
+  /** The variable that, if {@code true}, makes the original's passwords invalid in the new set. */
+  public static final String NEW_PASSWORDS = "SETKEEPER_RESTORE_NEW_PASSWORDS";
+
   /** The line with which the first member says that the others can restore their volumes too. */
   public static final String ALL_MEMBERS = "Restore scope: ALL_MEMBERS";
 

@@ -9,6 +9,7 @@ import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Item;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.KubeSession;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -39,7 +40,7 @@ public final class Checklist {
    * @param findings those of the other checks, which the items refer to
    */
   public static List<Checklist> read(
-      KubeSession at, Bundle files, List<String> paths, List<Diagnostic> findings) {
+      KubeSession at, Bundle files, List<String> paths, List<Diagnostic> findings, Instant now) {
     Kube kube = at.kube().caching();
     List<String> names = files.sets().map(DeclaredSet::deploymentName).distinct().toList();
     Map<String, ClusterSurvey> surveys = new HashMap<>();
@@ -48,7 +49,8 @@ public final class Checklist {
         findings,
         paths,
         at.runtime().kubectlOptions(),
-        namespace -> surveys.computeIfAbsent(namespace, it -> ClusterSurvey.read(kube, it, names)));
+        namespace ->
+            surveys.computeIfAbsent(namespace, it -> ClusterSurvey.read(kube, it, names, now)));
   }
 
   /**

@@ -29,7 +29,8 @@ public enum ChecklistItem {
   RESTORE_TEST("Restore test"),
   MONITORING("Monitoring"),
   ZONES("Three zones"),
-  SECOND_REPOSITORY("Second repository");
+  SECOND_REPOSITORY("Second repository"),
+  REHEARSAL("Rehearsal");
 
   private final String title;
 
@@ -48,7 +49,7 @@ public enum ChecklistItem {
 
   /** Whether a set needs it before it holds data that matters. The others can follow later. */
   public boolean isRequired() {
-    return this != ZONES && this != SECOND_REPOSITORY;
+    return this != ZONES && this != SECOND_REPOSITORY && this != REHEARSAL;
   }
 
   Verdict verdict(DeclaredDeployment of) {
@@ -75,6 +76,7 @@ public enum ChecklistItem {
       case MONITORING -> worst(of.sets(), it -> new MonitoringItem(of, it).verdict());
       case ZONES -> worst(of.sets(), it -> new AvailabilityItems(of, it).zones());
       case SECOND_REPOSITORY -> worst(of.sets(), it -> new StorageItems(of, it).secondRepository());
+      case REHEARSAL -> new StorageItems(of, of.sets().getFirst()).rehearsal();
     };
   }
 

@@ -8,6 +8,8 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.KubeContext;
 import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.status.backup.LastRehearsal;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +24,7 @@ import tools.jackson.databind.JsonNode;
  * @param allPods the pods of all namespaces; also empty in a very large cluster
  * @param objects the namespace's objects that the checklist asks for, by their kind
  * @param authorities for each deployment, whether the Secret with its own CA exists
+ * @param time when it was read
  */
 public record ClusterSurvey(
     Optional<Nodes> nodes,
@@ -30,7 +33,8 @@ public record ClusterSurvey(
     PrometheusOperator prometheus,
     AdmissionPolicy.State policy,
     Map<String, List<JsonNode>> objects,
-    Map<String, Boolean> authorities) {
+    Map<String, Boolean> authorities,
+    Instant time) {
 
   /** With more nodes, the list of all pods takes too much time and memory. */
   private static final int MOST_NODES = 100;
@@ -39,19 +43,19 @@ public record ClusterSurvey(
       List.of(Kind.STATEFUL_SET, Kind.POD, Kind.POD_DISRUPTION_BUDGET, Kind.NETWORK_POLICY);
 
   /** Reads it for a new set. */
-  public static ClusterSurvey read(KubeContext context, String namespace) {
+  public static ClusterSurvey read(KubeContext context, String namespace, Instant now) {
     try (Kube kube = context.open()) {
-      return read(kube, namespace, List.of(), !kube.deniesNewStorageClass());
+      return read(kube, namespace, List.of(), !kube.deniesNewStorageClass(), now);
     }
   }
 
   /** Reads it for the replica sets and sharded clusters of these names. */
-  static ClusterSurvey read(Kube kube, String namespace, List<String> deployments) {
-    return read(kube, namespace, deployments, true);
+  static ClusterSurvey read(Kube kube, String namespace, List<String> deployments, Instant now) {
+    return read(kube, namespace, deployments, true, now);
   }
 
   private static ClusterSurvey read(
-      Kube kube, String namespace, List<String> deployments, boolean mayAddClass) {
+      Kube kube, String namespace, List<String> deployments, boolean mayAddClass, Instant now) {
     Optional<List<JsonNode>> nodes = tried(() -> kube.list(Kind.NODE, ""));
     Map<String, List<JsonNode>> objects = new HashMap<>();
     for (Kind kind : KINDS) {
@@ -59,6 +63,12 @@ public record ClusterSurvey(
     }
     list(kube, PrometheusOperator.API + "/namespaces/" + namespace + "/podmonitors")
         .ifPresent(it -> objects.put("PodMonitor", it));
+    tried(
+            () ->
+                deployments.stream()
+                    .<JsonNode>flatMap(it -> kube.find(LastRehearsal.lease(namespace, it)).stream())
+                    .toList())
+        .ifPresent(it -> objects.put(Kind.LEASE.kind(), it));
     Map<String, Boolean> authorities = new HashMap<>();
     for (String name : deployments) {
       tried(() -> kube.find(Ref.to(Kind.SECRET, namespace, name + "-ca")))
@@ -80,7 +90,8 @@ public record ClusterSurvey(
         PrometheusOperator.read(kube),
         AdmissionPolicy.state(kube),
         objects,
-        authorities);
+        authorities,
+        now);
   }
 
   /** The objects of a kind that the cluster may not serve. */

@@ -26,7 +26,7 @@ public record Nodes(List<JsonNode> all) {
   private static final long DISK_RESERVE = 10L << 30;
 
   /** Those on which a pod may run. Taints that report a node's present condition do not count. */
-  Nodes accepting(JsonNode pod) {
+  public Nodes accepting(JsonNode pod) {
     List<ObjectNode> terms =
         Fields.objects(
             pod,
@@ -76,7 +76,7 @@ public record Nodes(List<JsonNode> all) {
     return new Nodes(all.stream().filter(condition).toList());
   }
 
-  int zones() {
+  public int zones() {
     return (int) all.stream().map(Nodes::zone).filter(it -> !it.isEmpty()).distinct().count();
   }
 

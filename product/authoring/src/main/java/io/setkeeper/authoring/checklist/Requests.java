@@ -18,8 +18,8 @@ import tools.jackson.databind.JsonNode;
  * @param cpu in millicores
  * @param disk the bytes of ephemeral storage
  */
-record Requests(long cpu, long memory, long disk) {
-  static final Requests NONE = new Requests(0, 0, 0);
+public record Requests(long cpu, long memory, long disk) {
+  public static final Requests NONE = new Requests(0, 0, 0);
 
   /** A node that does not report a resource is taken to have enough of it. */
   private static final long PLENTY = 1L << 50;
@@ -29,7 +29,7 @@ record Requests(long cpu, long memory, long disk) {
   }
 
   /** An init container runs alone, beside the native sidecars that precede it. */
-  static Requests ofPod(JsonNode spec) {
+  public static Requests ofPod(JsonNode spec) {
     PodTemplate pod = PodTemplate.ofSpec(spec);
     Requests running = NONE;
     Requests peak = NONE;
@@ -61,7 +61,7 @@ record Requests(long cpu, long memory, long disk) {
         amount.apply("cpu", 3), amount.apply("memory", 0), amount.apply(BackupDisk.RESOURCE, 0));
   }
 
-  Requests plus(Requests other) {
+  public Requests plus(Requests other) {
     return with(other, Long::sum);
   }
 

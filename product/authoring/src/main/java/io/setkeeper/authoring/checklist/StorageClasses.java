@@ -68,7 +68,7 @@ public record StorageClasses(List<JsonNode> all, Optional<List<String>> drivers,
   }
 
   /** Whether an administrator creates the volumes, as with local disks. */
-  static boolean isStatic(JsonNode storageClass) {
+  public static boolean isStatic(JsonNode storageClass) {
     return Json.text(storageClass, "provisioner").equals("kubernetes.io/no-provisioner");
   }
 

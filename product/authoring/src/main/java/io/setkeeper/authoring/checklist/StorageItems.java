@@ -6,6 +6,7 @@ import io.setkeeper.manifests.backup.SnapshotObjects;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.MaintenanceAnnotations;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.manifests.pod.BackupSecrets;
@@ -13,7 +14,10 @@ import io.setkeeper.manifests.rule.PvcStorageClasses;
 import io.setkeeper.manifests.template.BackupDisk;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.mongodb.backup.BackupReport;
+import io.setkeeper.status.backup.LastRehearsal;
 import io.setkeeper.status.backup.SetBackups;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +26,9 @@ import tools.jackson.databind.JsonNode;
 /** The items of the checklist about volumes and backups. Pure. */
 record StorageItems(DeclaredDeployment of, DeclaredSet set) {
   private static final Verdict NO_BACKUPS = Verdict.unknown("there are no backups");
+
+  /** Quotas, policies and credentials change. */
+  private static final Duration REHEARSAL_VALIDITY = Duration.ofDays(90);
 
   Verdict storageClass() {
     Optional<Verdict> noVolume = of.reported(set, CheckCode.NO_VOLUME, CheckCode.SHARED_CLAIM);
@@ -176,6 +183,29 @@ record StorageItems(DeclaredDeployment of, DeclaredSet set) {
             .formatted(secret),
         "setkeeper backup copy %s --to %s%s"
             .formatted(of.commands().arguments(), secret, of.commands().updating()));
+  }
+
+  Verdict rehearsal() {
+    if (set.template().backup().isEmpty()) {
+      return NO_BACKUPS;
+    }
+    Optional<List<JsonNode>> leases =
+        Optional.ofNullable(of.survey().objects().get(Kind.LEASE.kind()));
+    if (leases.isEmpty() || !of.isApplied(set)) {
+      return Verdict.unknown(of.isApplied(set) ? "its Lease can't be read" : "not applied yet");
+    }
+    String name = LastRehearsal.lease("", of.name()).name();
+    Optional<LastRehearsal> last =
+        leases.get().stream()
+            .filter(it -> Json.name(it).equals(name))
+            .findFirst()
+            .flatMap(LastRehearsal::in);
+    Instant now = of.survey().time();
+    String text = last.map(it -> it.text(now)).orElse("none is recorded");
+    return last.filter(it -> it.hasPassed() && it.finished().plus(REHEARSAL_VALIDITY).isAfter(now))
+            .isPresent()
+        ? Verdict.met(text)
+        : Verdict.unmet(text, "setkeeper rehearse " + of.commands().arguments());
   }
 
   private BackupReport report() {

@@ -13,6 +13,7 @@ import io.setkeeper.core.backup.OplogLimit;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.SizeText;
+import io.setkeeper.mongodb.UserPasswords;
 import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.system.Poll;
@@ -64,8 +65,10 @@ public record MemberRecovery(
    *
    * @param copied the newest entry of the base backup
    * @param sidecar the credentials that the set must accept
+   * @param replacesPasswords whether it must accept no others
    */
-  public void first(OpTime copied, LaterEntries later, Optional<Credentials> sidecar)
+  public void first(
+      OpTime copied, LaterEntries later, Optional<Credentials> sidecar, boolean replacesPasswords)
       throws InterruptedException {
     HostPort self = new HostPort(ServerLauncher.HOST, CloneMongod.freePort());
     Replay replay =
@@ -92,7 +95,12 @@ public record MemberRecovery(
               .run(primary, this::tell);
         }
         if (needsUsers) {
-          new RestoredSidecarUser(primary).admit(sidecar).ifPresent(this::tell);
+          Optional<String> note = new RestoredSidecarUser(primary).admit(sidecar);
+          if (replacesPasswords) {
+            var _ = new UserPasswords(primary.client()).replaceAll(sidecar);
+            note = note.map(_ -> "Replaced the passwords of all users");
+          }
+          note.ifPresent(this::tell);
         }
         // A prepared transaction blocks index builds and validation. The member itself then
         // finishes the builds, and a standalone mongod, which prepares nothing, validates.

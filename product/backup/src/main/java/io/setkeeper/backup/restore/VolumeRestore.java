@@ -167,7 +167,11 @@ record VolumeRestore(
     RestoredSet set = members.set(fetched.plan().copy(), fetched.copyBytes());
     MemberRecovery recovery = new MemberRecovery(restoration, set, cluster);
     if (members.isFirst()) {
-      recovery.first(copied, fetched, settings.access().credentials());
+      recovery.first(
+          copied,
+          fetched,
+          settings.access().credentials(),
+          Boolean.parseBoolean(settings.environment().get(RestoreProtocol.NEW_PASSWORDS)));
     } else {
       Instant begun = Instant.now();
       OpTime last = recovery.further(copied, fetched);

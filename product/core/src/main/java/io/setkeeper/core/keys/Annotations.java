@@ -260,6 +260,12 @@ public final class Annotations {
   /** On a restoring pod with a member's resources: the patch that returns them to the minimum. */
   public static final String MINIMUM_RESOURCES = "setkeeper.io/minimum-resources";
 
+  /** On an object of a rehearsal: the patch that admits applications, as JSON. */
+  public static final String WHEN_OPEN = "rehearsal.setkeeper.io/when-open";
+
+  /** On a Lease beside a set: the result of its last rehearsal, as JSON. */
+  public static final String LAST_REHEARSAL = "rehearsal.setkeeper.io/result";
+
   // Credentials and certificates
 
   public static final String ROTATE_PREFIX = "rotate.setkeeper.io/";

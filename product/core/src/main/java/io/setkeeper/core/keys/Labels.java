@@ -47,6 +47,12 @@ public final class Labels {
   /** The label of the objects that belong to an in-place restore. */
   public static final String IN_PLACE_RESTORE = "setkeeper.io/in-place-restore";
 
+  /** On all that a rehearsal has created: a hash of the name of the rehearsed set. */
+  public static final String REHEARSAL = "rehearsal.setkeeper.io/copy-of";
+
+  /** On the ConfigMap with the state of a rehearsal: the number of its format. */
+  public static final String REHEARSAL_STATE = "rehearsal.setkeeper.io/state";
+
   public static final String STAGING = "setkeeper.io/staging";
   public static final String STAGING_PREFIX = "staging.setkeeper.io/";
 

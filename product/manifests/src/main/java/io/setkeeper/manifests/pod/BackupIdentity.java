@@ -45,14 +45,25 @@ public final class BackupIdentity {
         && audience.isPresent() == editor.pod().volume(VOLUME).isPresent()) {
       return;
     }
-    PodEditor.NamedList env = PodEditor.env(backup.tree()).remove(VARIABLES::contains);
-    wanted.forEach(env::add);
-    PodEditor.mounts(backup.tree()).remove(VOLUME::equals);
-    editor.volumes().remove(VOLUME::equals);
+    removeFrom(editor);
+    wanted.forEach(PodEditor.env(backup.tree())::add);
     if (audience.isPresent()) {
       PodEditor.mounts(backup.tree()).add(PodEditor.readOnlyMount(VOLUME, DIRECTORY));
       editor.volumes().add(volume(audience.get()));
     }
+  }
+
+  /** Takes the identity from a pod's backup container. */
+  public static void removeFrom(PodEditor editor) {
+    editor
+        .pod()
+        .backup()
+        .ifPresent(
+            backup -> {
+              PodEditor.env(backup.tree()).remove(VARIABLES::contains);
+              PodEditor.mounts(backup.tree()).remove(VOLUME::equals);
+              editor.volumes().remove(VOLUME::equals);
+            });
   }
 
   /** How the addresses begin that a container's identity opens; empty if it has none of ours. */

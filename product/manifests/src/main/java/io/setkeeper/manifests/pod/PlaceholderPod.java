@@ -15,9 +15,9 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The builder of a pod that only takes part in scheduling, or pulls images. It has mongod's image
- * and security context, so it is admitted where the members are. It has none of their labels,
- * variables, mounts or tokens, and preempts no other pod.
+ * The builder of a pod that only takes part in scheduling, pulls images, or tests a connection. It
+ * has mongod's image and security context, so it is admitted where the members are. It has none of
+ * their labels, variables, mounts or tokens, and preempts no other pod.
  *
  * @param topologyKey the label of the nodes by which pods are kept apart
  * @param lifetime when the pod ends by itself
@@ -82,13 +82,10 @@ public record PlaceholderPod(JsonNode statefulSet, String topologyKey, Duration 
    * member, which then has them. Its label names no set, so {@code spread} leaves it alone.
    */
   public ObjectNode imageCheck(String name, List<String> images, String member) {
-    ObjectNode pod =
-        pod(
-            name,
-            Stream.concat(ADMISSION.stream(), Stream.of("affinity", "schedulerName")).toList());
-    Json.with(pod, "metadata", "labels").put(Labels.PLACEHOLDER_OF, "");
-    ObjectNode spec = Json.with(pod, "spec").put("restartPolicy", "Never");
-    ObjectNode affinity = Json.with(spec, "affinity").retain("nodeAffinity");
+    ObjectNode pod = running(name, List.of());
+    ObjectNode spec = Json.with(pod, "spec");
+    ObjectNode affinity = Json.with(spec, "affinity");
+    spec.remove("containers");
     ObjectNode preference =
         Json.list(Json.with(affinity, "podAffinity"), PREFERRED).addObject().put("weight", 100);
     select(Json.with(preference, "podAffinityTerm"), WellKnownKeys.POD_NAME, member);
@@ -97,6 +94,23 @@ public record PlaceholderPod(JsonNode statefulSet, String topologyKey, Duration 
       container.putArray("command").add("true");
       Json.list(spec, "containers").add(container);
     }
+    return pod;
+  }
+
+  /**
+   * A pod that runs one short command. Its label names no set, so {@code spread} leaves it alone.
+   */
+  public ObjectNode running(String name, List<String> command) {
+    ObjectNode pod =
+        pod(
+            name,
+            Stream.concat(ADMISSION.stream(), Stream.of("affinity", "schedulerName")).toList());
+    Json.with(pod, "metadata", "labels").put(Labels.PLACEHOLDER_OF, "");
+    ObjectNode spec = Json.with(pod, "spec").put("restartPolicy", "Never");
+    Json.with(spec, "affinity").retain("nodeAffinity");
+    ObjectNode container = small("command");
+    command.forEach(container.putArray("command")::add);
+    spec.putArray("containers").add(container);
     return pod;
   }
 

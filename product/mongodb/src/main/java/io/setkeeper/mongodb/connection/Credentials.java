@@ -79,7 +79,8 @@ public record Credentials(
     }
   }
 
-  MongoCredential forDriver() {
+  /** The same for the driver. */
+  public MongoCredential forDriver() {
     char[] secret = password.toCharArray();
     return switch (mechanism.orElse("")) {
       case SCRAM_1 -> MongoCredential.createScramSha1Credential(user, authSource, secret);

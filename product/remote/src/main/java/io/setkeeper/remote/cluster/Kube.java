@@ -2,6 +2,7 @@ package io.setkeeper.remote.cluster;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.ExecWatch;
 import io.fabric8.kubernetes.client.dsl.LogWatch;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -18,15 +19,20 @@ import io.setkeeper.remote.kubeconfig.ApiOutage;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -339,6 +345,25 @@ public final class Kube implements AutoCloseable {
         "%s/log?container=%s&previous=%s%s"
             .formatted(pod.path(), Ref.encoded(container), previous, from),
         reader);
+  }
+
+  /** Runs a command in a container, and returns why it has failed; empty if it has succeeded. */
+  public Optional<String> exec(Ref pod, String container, Duration timeout, String... command)
+      throws InterruptedException {
+    try (ExecWatch run =
+        client
+            .pods()
+            .inNamespace(pod.namespace())
+            .withName(pod.name())
+            .inContainer(container)
+            .writingError(OutputStream.nullOutputStream())
+            .exec(command)) {
+      Integer code = run.exitCode().get(timeout.toSeconds(), TimeUnit.SECONDS);
+      return Optional.of("the command exited with " + code)
+          .filter(_ -> !Integer.valueOf(0).equals(code));
+    } catch (KubernetesClientException | ExecutionException | TimeoutException e) {
+      return Optional.of("the API server did not run the command: " + e.getMessage());
+    }
   }
 
   /** Passes on each line of a container's log, until the container exits. */

@@ -8,6 +8,7 @@ import io.setkeeper.repository.report.ReplicaSetLineage;
 import io.setkeeper.repository.sharding.ClusterBackups;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The replica set or sharded cluster that was backed up. Each read may throw a {@link
@@ -54,6 +55,9 @@ public interface RestoreSource {
   default Original withRepository(Original running, String secret) {
     return running;
   }
+
+  /** Edits one of the restored set's objects before it is created. It may get an object twice. */
+  default void adapt(ObjectNode object) {}
 
   /** Present if the backups come from an isolated repository. */
   default Optional<LeakedCredentials> leaked() {

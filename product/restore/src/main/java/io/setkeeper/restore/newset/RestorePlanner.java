@@ -59,6 +59,12 @@ record RestorePlanner(
 
   /** The StatefulSets to create: the replica set; or the config servers, shards and routers. */
   List<RestoredPart> parts(TargetTime.Choice choice) {
+    List<RestoredPart> parts = copies(choice);
+    parts.forEach(part -> part.manifests().manifests().forEach(it -> source.adapt(it.object())));
+    return parts;
+  }
+
+  private List<RestoredPart> copies(TargetTime.Choice choice) {
     RestorePoint point = choice.point();
     if (choice.topology().isPresent()) {
       return clusterParts(choice.topology().get(), point);

@@ -1,6 +1,8 @@
 package io.setkeeper.restore.repository;
 
 import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.core.users.UserAnnotations;
+import io.setkeeper.engine.RandomSecrets;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -9,10 +11,12 @@ import io.setkeeper.manifests.model.ExpandedStorage;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.manifests.pod.PodEditor;
+import io.setkeeper.manifests.pod.PodReferences;
 import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.repository.history.StoredSet;
+import io.setkeeper.restore.common.Original;
 import io.setkeeper.restore.common.VolumeSizes;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -122,6 +126,47 @@ public record LostSet(
         existing.stream().map(LostSet::kindAndName).collect(Collectors.toSet());
     given.stream().filter(it -> !taken.contains(kindAndName(it))).forEach(all::add);
     return new LostSet(statefulSet, all, variables, mongodOptions, related, ca);
+  }
+
+  /** The names of the Secrets with which the set authenticates, or opens its repositories. */
+  public Set<String> credentials() {
+    PodEntries pod = new PodEntries(PodEditor.ofCopy(statefulSet).spec());
+    PodTemplate template = new PodTemplate(pod.pod(), new SecretsAndConfigMaps(given).configMaps());
+    Stream<JsonNode> ofClients =
+        template.clients().stream()
+            .flatMap(
+                it ->
+                    Stream.concat(
+                        Stream.of(it.tree()),
+                        it.volumeNames().flatMap(name -> template.volume(name).stream())));
+    Stream<Entry> ofMongod =
+        template.member().stream()
+            .flatMap(AccessFile::of)
+            .flatMap(it -> pod.ofFile(it.container(), it.path()).stream());
+    Stream<String> ofPods =
+        Stream.concat(ofClients.flatMap(it -> new PodReferences(it).all()).map(Entry::of), ofMongod)
+            .filter(it -> it.kind() == Kind.SECRET)
+            .map(Entry::object);
+    List<String> connections =
+        UserAnnotations.of(Fields.strings(statefulSet, "metadata", "annotations")).connections();
+    return Stream.of(
+            ofPods, Original.relatedSecrets(statefulSet, List.of()).stream(), connections.stream())
+        .flatMap(it -> it)
+        .collect(Collectors.toSet());
+  }
+
+  /** The same set with none of these Secrets. Its declared users get new passwords. */
+  LostSet without(Set<String> secrets) {
+    List<ObjectNode> kept = new ArrayList<>(given);
+    kept.removeIf(
+        it -> Meta.kind(it).equals(Kind.SECRET.kind()) && secrets.contains(Json.name(it)));
+    for (ObjectNode declaration : related(Kind.SECRET).toList()) {
+      if (Json.has(declaration, "stringData", "username")) {
+        Json.with(declaration, "stringData").put("password", RandomSecrets.password());
+      }
+      kept.add(declaration);
+    }
+    return new LostSet(statefulSet, kept, variables, mongodOptions, related, ca);
   }
 
   /** The given objects of a kind. */

@@ -31,6 +31,7 @@ public record RebuiltSet(
    * @param users the Secrets of the declared users who get a new password
    * @param storedKeys the Secret in which the backups keep the command's storage credentials
    * @param hasNewPolicy whether its NetworkPolicy is generated
+   * @param replaced what the members share, as far as it is new
    * @param leaked present if the repository is an isolated one
    */
   public record Notes(
@@ -40,6 +41,7 @@ public record RebuiltSet(
       List<String> users,
       Optional<String> storedKeys,
       boolean hasNewPolicy,
+      List<LeakedCredentials.Part> replaced,
       Optional<LeakedCredentials> leaked) {}
 
   /** The name of the sidecar's user; empty if it has none. */

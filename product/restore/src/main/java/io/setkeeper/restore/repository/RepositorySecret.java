@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -41,14 +42,16 @@ public record RepositorySecret(
 
   private static final String KEYS =
       "AWS_(ACCESS_KEY_ID|SECRET_ACCESS_KEY|SESSION_TOKEN)|RESTIC_AWS_.*"
-          + "|AZURE_(ACCOUNT_(KEY|SAS)|CLIENT_SECRET)|GOOGLE_(APPLICATION_CREDENTIALS|ACCESS_TOKEN)";
+          + "|AZURE_(ACCOUNT_(KEY|SAS)|CLIENT_SECRET)|GOOGLE_(APPLICATION_CREDENTIALS|ACCESS_TOKEN)"
+          + "|B2_ACCOUNT_.*|RESTIC_REST_.*|(OS|ST)_.*(PASSWORD|KEY|SECRET|TOKEN)";
 
   /** The way to an ordinary repository. */
   public RepositorySecret(Map<String, String> variables, Map<String, String> files) {
     this(variables, files, Optional.empty());
   }
 
-  static RepositorySecret of(
+  /** What the pods need to read a repository as this command does. */
+  public static RepositorySecret of(
       DirectRepositoryReader repository,
       RepositoryAddress address,
       boolean isLocal,
@@ -65,8 +68,22 @@ public record RepositorySecret(
     return BackupIdentity.storage(backup).filter(address::startsWith).isPresent();
   }
 
+  /** The values of the storage's keys. */
+  public List<String> keys() {
+    return Stream.of(variables, files)
+        .flatMap(it -> it.entrySet().stream())
+        .filter(it -> isKey(it.getKey()) && !it.getValue().isBlank())
+        .map(it -> it.getValue().strip())
+        .toList();
+  }
+
+  /** Whether a variable has a key of the storage. */
+  static boolean isKey(String variable) {
+    return variable.matches(KEYS);
+  }
+
   /** The same without what restic would prefer to a cloud identity. */
-  RepositorySecret withoutKeys() {
+  public RepositorySecret withoutKeys() {
     Map<String, String> keptVariables = new TreeMap<>(variables);
     Map<String, String> keptFiles = new TreeMap<>(files);
     keptVariables.keySet().removeIf(it -> it.matches(KEYS));

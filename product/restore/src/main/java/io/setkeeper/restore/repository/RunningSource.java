@@ -69,7 +69,8 @@ public record RunningSource(
             .map(LeakedCredentials::of));
   }
 
-  private static StoredSets select(StoredSets all, MongoDeployment deployment) {
+  /** The StatefulSets of a repository that belong to a deployment. */
+  public static StoredSets select(StoredSets all, MongoDeployment deployment) {
     boolean isSharded = deployment.clusterName().isPresent();
     StoredSets meant =
         (isSharded ? all : all.withoutClusters())

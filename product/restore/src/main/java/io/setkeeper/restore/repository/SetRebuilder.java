@@ -155,6 +155,7 @@ public final class SetRebuilder {
             objects.lostUsers(),
             storedKeys,
             objects.generatesPolicy(),
+            replaced,
             Optional.of(leaked(replaced, objects.lostUsers())).filter(_ -> isIsolated)),
         variablesForAuth,
         made.textsOf(sidecar));

@@ -30,9 +30,13 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -166,11 +170,12 @@ public record StoredDeployment(
     return pair.size() == 2 ? pair : List.of();
   }
 
-  private String originalNamespace() {
+  public String originalNamespace() {
     return choice.sets().getFirst().namespace();
   }
 
-  private String owner() {
+  /** The name of the StatefulSet or the sharded cluster. */
+  public String owner() {
     return choice
         .cluster()
         .map(it -> it.topology().cluster())
@@ -241,10 +246,7 @@ public record StoredDeployment(
     List<JsonNode> existing = new ArrayList<>(existing(kube));
     existing.addAll(survivingCertificates(kube, existing));
     RepositorySource source = build(existing, address, overrides, false, ipv6);
-    source.sets().stream()
-        .flatMap(it -> new SchedulingCheck(kube).check(it.original().statefulSet()).stream())
-        .distinct()
-        .forEach(warnings);
+    checkScheduling(kube, source, warnings);
     if (!allowsNewCa && !request.readOnly() && namespace().equals(originalNamespace())) {
       source
           .sets()
@@ -267,6 +269,54 @@ public record StoredDeployment(
   public RepositorySource forSandbox(Optional<Kube> kube) {
     List<JsonNode> existing = kube.map(this::existing).orElse(List.of());
     return build(existing, repository.address(), Overrides.NONE, true, false);
+  }
+
+  /**
+   * The objects for a set that takes no credential from the original, the user's files, the
+   * namespace or this command's environment. It makes no backups.
+   *
+   * @param isPrepared whether an object in the namespace is one that the set may use
+   * @param access how the restoring pods open the repository
+   */
+  public RepositorySource withNewCredentials(
+      Kube kube,
+      boolean isLocal,
+      Predicate<JsonNode> isPrepared,
+      RepositorySecret access,
+      Overrides overrides,
+      Consumer<String> warnings) {
+    List<JsonNode> existing = existing(kube).stream().filter(isPrepared).toList();
+    boolean ipv6 = !isLocal && new ClusterNetwork(kube).beginsWithIpv6();
+    SetRebuilder.Options options =
+        new SetRebuilder.Options(
+            isLocal,
+            ipv6,
+            overrides,
+            access,
+            new Environment(Map.of()),
+            this::hosts,
+            now,
+            RestoreRequest.BackupMode.OFF);
+    List<LostSet> all =
+        lost.stream().map(it -> it.beside(existing).without(credentials())).toList();
+    RepositorySource source = RepositorySource.of(choice.windows(), choice.cluster(), all, options);
+    if (!isLocal) {
+      checkScheduling(kube, source, warnings);
+    }
+    return source;
+  }
+
+  /** See {@link LostSet#credentials}. */
+  public Set<String> credentials() {
+    return lost.stream().flatMap(it -> it.credentials().stream()).collect(Collectors.toSet());
+  }
+
+  private static void checkScheduling(
+      Kube kube, RepositorySource source, Consumer<String> warnings) {
+    source.sets().stream()
+        .flatMap(it -> new SchedulingCheck(kube).check(it.original().statefulSet()).stream())
+        .distinct()
+        .forEach(warnings);
   }
 
   private RepositorySource build(

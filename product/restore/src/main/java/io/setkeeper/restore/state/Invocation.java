@@ -35,9 +35,13 @@ public record Invocation(List<String> command, String process) {
 
   /** Whether another process of this machine still works on a restore; empty if that is unknown. */
   public Optional<Boolean> isUsedByAnother(RestoreState state) {
+    return isAnother(state.detail(PROCESS).orElse(""));
+  }
+
+  /** The same for the {@link #process} of another invocation. */
+  public Optional<Boolean> isAnother(String other) {
     String machine = process.substring(0, process.indexOf('/') + 1);
-    return state
-        .detail(PROCESS)
+    return Optional.of(other)
         .filter(it -> it.matches(Pattern.quote(machine) + "[0-9]{1,18}"))
         .map(
             it ->

@@ -449,6 +449,7 @@ public class RestoreTest {
                     List.of(),
                     Optional.empty(),
                     false,
+                    List.of(),
                     Optional.empty()),
                 Map.of(),
                 Map.of())),

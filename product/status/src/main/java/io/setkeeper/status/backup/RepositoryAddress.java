@@ -59,7 +59,7 @@ public record RepositoryAddress(String text) {
    *
    * @param isLocal whether restic runs on the machine that has the variable
    */
-  boolean uses(String variable, boolean isLocal) {
+  public boolean uses(String variable, boolean isLocal) {
     return directory().isEmpty()
         && (variable.matches(VARIABLES.getOrDefault(kind(), ""))
             || variable.matches(FOR_TLS)
@@ -68,7 +68,7 @@ public record RepositoryAddress(String text) {
   }
 
   /** Whether the value of a variable is a file that a pod needs a copy of. */
-  static boolean namesFile(String variable) {
+  public static boolean namesFile(String variable) {
     return variable.matches(FOR_TLS) || variable.equals("GOOGLE_APPLICATION_CREDENTIALS");
   }
 

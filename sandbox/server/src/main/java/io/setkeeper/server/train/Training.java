@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * The creation of the AOT caches. It runs a {@link Rehearsal} on a sandbox with one pod, then
+ * The creation of the AOT caches. It runs a {@link TrainingRun} on a sandbox with one pod, then
  * creates a cache for each program.
  */
 public final class Training {
@@ -85,16 +85,16 @@ public final class Training {
 
   private void run() throws IOException, InterruptedException {
     Files.deleteIfExists(log);
-    Rehearsal rehearsal = new Rehearsal(directory);
-    writeOnePod(rehearsal.manifests());
+    TrainingRun training = new TrainingRun(directory);
+    writeOnePod(training.manifests());
     try {
       await(
           start(
               dist.trainingTo(directory).command(Dist.Program.CLI),
-              "rehearse",
+              "training-run",
               directory.toString()));
     } finally {
-      ServerProcess.find(rehearsal.state()).ifPresent(ServerProcess::stop);
+      ServerProcess.find(training.state()).ifPresent(ServerProcess::stop);
     }
     Files.createDirectories(dist.root().resolve("aot"));
     List<Process> makers = new ArrayList<>();

@@ -15,7 +15,7 @@ import java.util.List;
  *
  * @param directory the directory of the training
  */
-public record Rehearsal(Path directory) {
+public record TrainingRun(Path directory) {
 
   /** The command that starts the sandbox. */
   public List<String> up() {

@@ -1,0 +1,135 @@
+package io.setkeeper.rehearsal;
+
+import com.mongodb.ConnectionString;
+import com.mongodb.MongoClientSettings;
+import com.mongodb.WriteConcern;
+import com.mongodb.client.MongoClient;
+import com.mongodb.client.MongoClients;
+import com.mongodb.client.MongoDatabase;
+import com.mongodb.client.model.Filters;
+import io.setkeeper.mongodb.connection.Credentials;
+import io.setkeeper.remote.cluster.MongoDeployment;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.connect.ClientCredentials;
+import io.setkeeper.remote.connect.ClientUri;
+import io.setkeeper.remote.connect.Connect;
+import io.setkeeper.remote.connect.ConnectReporter;
+import io.setkeeper.remote.connect.ProxyPorts;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import org.bson.Document;
+
+/** A driver's client of a copy or of one of its sets, as the sidecars' user, through proxies. */
+final class CopyClient implements AutoCloseable {
+  /** The prefix of the databases that a rehearsal writes to, and drops afterwards. */
+  static final String DATABASE = "setkeeper_rehearsal";
+
+  private final RunningCopy copy;
+  private final Connect proxies;
+  private final String uri;
+  private final Thread follower;
+  private final MongoClient client;
+
+  private CopyClient(RunningCopy copy, Connect proxies, String uri, ConnectReporter reporter) {
+    this.copy = copy;
+    this.proxies = proxies;
+    this.uri = uri;
+    this.follower =
+        Thread.ofPlatform().name("connect").daemon().start(() -> follow(proxies, reporter));
+    this.client = open(uri);
+  }
+
+  static CopyClient open(RunningCopy copy, MongoDeployment part) throws InterruptedException {
+    ConnectReporter silent =
+        new ConnectReporter(new PrintWriter(Writer.nullWriter()), Optional.empty(), false);
+    Connect proxies = Connect.open(part, copy.access(), new ProxyPorts(Optional.empty()));
+    try {
+      return new CopyClient(copy, proxies, proxies.untilReady(copy.timeout(), silent), silent);
+    } catch (RuntimeException | InterruptedException e) {
+      proxies.close();
+      throw e;
+    }
+  }
+
+  private static void follow(Connect proxies, ConnectReporter reporter) {
+    try {
+      proxies.stay(reporter);
+    } catch (InterruptedException closed) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private MongoClient open(String address) {
+    MongoClientSettings.Builder settings =
+        MongoClientSettings.builder()
+            .applyConnectionString(new ConnectionString(address))
+            .applicationName("setkeeper-rehearsal")
+            .writeConcern(WriteConcern.MAJORITY)
+            .applyToServerSettings(it -> it.heartbeatFrequency(2, TimeUnit.SECONDS))
+            .applyToSocketSettings(
+                it -> it.readTimeout(copy.timeout().toSeconds(), TimeUnit.SECONDS));
+    copy.access().credentials().ifPresent(it -> settings.credential(it.forDriver()));
+    return MongoClients.create(settings.build());
+  }
+
+  MongoClient client() {
+    return client;
+  }
+
+  /** Opens a client of each member, which the caller closes. */
+  List<MongoClient> openMembers() {
+    return new ConnectionString(uri)
+        .getHosts().stream()
+            .map(it -> open("mongodb://%s/?directConnection=true".formatted(it)))
+            .toList();
+  }
+
+  /** A database for the rehearsal's own writes, on one of the {@link RunningCopy#dataSets}. */
+  MongoDatabase databaseOn(MongoSet set) {
+    String name = DATABASE + "_" + copy.dataSets().indexOf(set);
+    if (copy.deployment().clusterName().isPresent()) {
+      Document shard =
+          client
+              .getDatabase("config")
+              .getCollection("shards")
+              .find(Filters.regex("host", "^" + Pattern.quote(set.setName() + "/")))
+              .first();
+      String id = shard == null ? set.setName() : shard.getString("_id");
+      var _ =
+          client
+              .getDatabase("admin")
+              .runCommand(new Document("enableSharding", name).append("primaryShard", id));
+    }
+    return client.getDatabase(name);
+  }
+
+  /** The connection string of the sidecars' user. */
+  String adminUri() {
+    return copy.access()
+        .credentials()
+        .filter(it -> !it.isCertificate())
+        .map(it -> ClientUri.withCredentials(uri, it))
+        .orElse(uri);
+  }
+
+  /** The connection string of a declared user. */
+  String uriOf(Credentials user) {
+    return ClientUri.withCredentials(ClientCredentials.withDatabaseOf(user, uri), user);
+  }
+
+  @Override
+  public void close() {
+    client.close();
+    follower.interrupt();
+    try {
+      follower.join();
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+    proxies.close();
+  }
+}

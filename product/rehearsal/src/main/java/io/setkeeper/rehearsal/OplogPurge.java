@@ -1,0 +1,115 @@
+package io.setkeeper.rehearsal;
+
+import com.mongodb.WriteConcern;
+import com.mongodb.client.MongoClient;
+import com.mongodb.client.MongoCollection;
+import com.mongodb.client.MongoDatabase;
+import com.mongodb.client.model.Filters;
+import com.mongodb.client.model.UpdateOptions;
+import io.setkeeper.core.vitals.OplogSpec;
+import io.setkeeper.remote.cluster.MongoSet;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import org.bson.BsonTimestamp;
+import org.bson.Document;
+import org.bson.types.ObjectId;
+
+/**
+ * The removal of the oplog entries from before a scrub. They have the original documents, which any
+ * user who may read a collection could get from a change stream that starts in the past.
+ *
+ * <p>MongoDB deletes only the entries that exceed the oplog's size. So the oplog gets the smallest
+ * size, and is filled with padding, which the server generates and which compresses well.
+ */
+record OplogPurge(RunningCopy copy, CopyClient client) {
+  private static final int MEBIBYTES_PER_WRITE = 4;
+  private static final int WRITES_PER_ROUND = 32;
+
+  /** More than the smallest oplog, and the largest chunk in which mongod truncates one. */
+  private static final int MOST_ROUNDS = 24;
+
+  /** Doubles four characters twenty times. */
+  private static final Document PAD =
+      Document.parse(
+          "{$set: {pad: {$reduce: {input: {$range: [0, 20]}, initialValue: 'xxxx', in: {$concat: ['$$value', '$$value']}}}}}");
+
+  void run() throws InterruptedException {
+    for (MongoSet set : copy.dataSets()) {
+      copy.progress().println("Clearing the oplog of " + set.name());
+      try (CopyClient direct = CopyClient.open(copy, copy.deployment().open(set))) {
+        List<MongoClient> members = direct.openMembers();
+        try {
+          purge(client.databaseOn(set), members);
+        } finally {
+          members.forEach(MongoClient::close);
+        }
+      }
+    }
+  }
+
+  private void purge(MongoDatabase database, List<MongoClient> members)
+      throws InterruptedException {
+    // No member falls off the oplog, and each has the script's writes before the copy opens.
+    MongoCollection<Document> padding =
+        database.getCollection("padding").withWriteConcern(new WriteConcern(members.size()));
+    var _ = padding.insertOne(new Document());
+    BsonTimestamp scrubbed =
+        members.stream().map(it -> entry(it, -1)).max(Comparator.naturalOrder()).orElseThrow();
+    List<Document> settings = members.stream().map(OplogPurge::settings).toList();
+    members.forEach(it -> admin(it, resize(OplogSpec.MIN_MEBIBYTES, 0)));
+    BooleanSupplier isCleared =
+        () -> members.stream().allMatch(it -> entry(it, 1).compareTo(scrubbed) > 0);
+    for (int round = 1; round <= MOST_ROUNDS && !isCleared.getAsBoolean(); round++) {
+      for (int i = 0; i < WRITES_PER_ROUND; i++) {
+        var _ =
+            padding.updateOne(
+                Filters.eq(new ObjectId()), List.of(PAD), new UpdateOptions().upsert(true));
+      }
+      // mongod keeps the entries since its last checkpoint.
+      members.forEach(it -> admin(it, new Document("fsync", 1)));
+      copy.progress()
+          .println(
+              "  %d MiB of padding written"
+                  .formatted(round * WRITES_PER_ROUND * MEBIBYTES_PER_WRITE));
+    }
+    copy.await("The oplog still has the original documents", isCleared);
+    for (int i = 0; i < members.size(); i++) {
+      admin(members.get(i), settings.get(i));
+    }
+    database.drop();
+  }
+
+  /** The time of a member's oldest entry, or of its newest for the direction -1. */
+  private static BsonTimestamp entry(MongoClient member, int direction) {
+    Document entry =
+        member
+            .getDatabase("local")
+            .getCollection("oplog.rs")
+            .find()
+            .sort(new Document("$natural", direction))
+            .projection(new Document("ts", 1))
+            .first();
+    return Objects.requireNonNull(entry).get("ts", BsonTimestamp.class);
+  }
+
+  /** The command that gives a member its present settings again. */
+  private static Document settings(MongoClient member) {
+    Document stats = member.getDatabase("local").runCommand(new Document("collStats", "oplog.rs"));
+    Document status = member.getDatabase("admin").runCommand(new Document("serverStatus", 1));
+    return resize(
+        Math.max(OplogSpec.MIN_MEBIBYTES, stats.get("maxSize", Number.class).longValue() >> 20),
+        status.getEmbedded(List.of("oplogTruncation", "oplogMinRetentionHours"), 0.0));
+  }
+
+  private static Document resize(long mebibytes, double hours) {
+    return new Document("replSetResizeOplog", 1)
+        .append("size", (double) mebibytes)
+        .append("minRetentionHours", hours);
+  }
+
+  private static void admin(MongoClient member, Document command) {
+    var _ = member.getDatabase("admin").runCommand(command);
+  }
+}

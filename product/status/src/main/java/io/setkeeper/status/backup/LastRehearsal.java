@@ -1,0 +1,103 @@
+package io.setkeeper.status.backup;
+
+import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.MongoDeployment;
+import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.system.DurationText;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The result of a deployment's last rehearsal. It is stored on a Lease of its own, so whoever may
+ * see the status can read it, and a rehearsal needs no permission to change the set.
+ *
+ * @param failed the labels of the steps that have failed
+ * @param notPossible those of the steps that could not be tried
+ * @param upgrade the version to which it has upgraded its copy
+ */
+public record LastRehearsal(
+    Instant finished, List<String> failed, List<String> notPossible, Optional<String> upgrade) {
+  private static final int FORMAT = 1;
+
+  /** The Lease of a StatefulSet or a sharded cluster. */
+  public static Ref lease(String namespace, String deployment) {
+    return Ref.to(Kind.LEASE, namespace, deployment + "-rehearsal");
+  }
+
+  /** Reads it; empty if there is none, or if the user lacks the permission. */
+  public static Optional<LastRehearsal> read(MongoDeployment of) {
+    return of.kube().findIfAllowed(lease(of.namespace(), of.name())).flatMap(LastRehearsal::in);
+  }
+
+  /** The result on a Lease; empty if it is damaged, or has a later format. */
+  public static Optional<LastRehearsal> in(JsonNode lease) {
+    try {
+      JsonNode json = Json.MAPPER.readTree(Meta.annotation(lease, Annotations.LAST_REHEARSAL));
+      return Json.number(json, 0, "format") != FORMAT
+          ? Optional.empty()
+          : Optional.of(
+              new LastRehearsal(
+                  Instant.parse(Json.text(json, "finished")),
+                  Fields.texts(json, "failed"),
+                  Fields.texts(json, "notPossible"),
+                  Fields.optional(json, "upgradedTo")));
+    } catch (JacksonException | DateTimeParseException damaged) {
+      return Optional.empty();
+    }
+  }
+
+  /** Stores it beside a deployment. */
+  public void write(MongoDeployment of) {
+    Kube kube = of.kube();
+    Ref ref = lease(of.namespace(), of.name());
+    ObjectNode lease =
+        Meta.create(ref.apiVersion(), Kind.LEASE.kind(), ref.namespace(), ref.name());
+    Json.with(lease, "metadata", "annotations")
+        .put(Annotations.LAST_REHEARSAL, json().put("format", FORMAT).toString());
+    if (kube.find(ref).isPresent()) {
+      kube.patch(ref, lease);
+    } else {
+      kube.create(ref, lease);
+    }
+  }
+
+  public boolean hasPassed() {
+    return failed.isEmpty();
+  }
+
+  /** The object in the JSON output of {@code status}. */
+  public ObjectNode json() {
+    ObjectNode json =
+        Json.object()
+            .put("finished", finished.toString())
+            .put("result", hasPassed() ? "passed" : "failed");
+    failed.forEach(json.putArray("failed")::add);
+    notPossible.forEach(json.putArray("notPossible")::add);
+    return json.put("upgradedTo", upgrade.orElse(null));
+  }
+
+  /** The result and its age, such as {@code passed 3d ago, with an upgrade to 8.0}. */
+  public String text(Instant now) {
+    String age = DurationText.age(finished.isAfter(now) ? now : finished, now);
+    if (!hasPassed()) {
+      return "failed %s ago (%s)".formatted(age, String.join(", ", failed));
+    }
+    return "passed %s ago%s%s"
+        .formatted(
+            age,
+            upgrade.map(", with an upgrade to "::concat).orElse(""),
+            notPossible.isEmpty()
+                ? ""
+                : " (not possible: %s)".formatted(String.join(", ", notPossible)));
+  }
+}
