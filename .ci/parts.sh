@@ -19,10 +19,10 @@ backup_modules='io/setkeeper/backup/**/*IT,io/setkeeper/repository/**/*IT'
 backup_agent='io/setkeeper/backup/agent/*IT'
 # A sandbox uses the restic of the user's machine, so these tests run only with the current one.
 sandbox_backups='io/setkeeper/integration/*Backup*IT,SecuredRestoreIT'
-sandbox_sharding=ClusterDayTwoIT,ClusterStatusIT,ClusterUpgradeAndRestoreIT,RouterIT,ShardedRestoreIT,ShardedSecurityIT,StuckRoutersIT,UpShardsIT
+sandbox_sharding=ClusterDayTwoIT,ClusterStatusIT,ClusterUpgradeAndRestoreIT,RouterIT,ShardedRehearsalIT,ShardedRestoreIT,ShardedSecurityIT,StuckRoutersIT,UpShardsIT
 declare -A cluster=(
   [nodes]='BusyDiskIT,BusyNodeIT,DeadNodeIT,HistoryIT,NodeIT,WorkersIT'
-  [maintenance]='SpreadIT,UnattendedIT'
+  [maintenance]='RehearsalIT,SpreadIT,UnattendedIT'
   [migration]='AdoptionIT,MigrationIT,MoveIT'
   [security]='IntruderIT,NewCaIT,PermissionsIT,RolesIT,TlsIT'
   [storage]='CloudStorageIT,GlusterIT,InPlaceIT,LostNamespaceIT,SeedingIT,SnapshotIT'

@@ -23,5 +23,12 @@
       <artifactId>setkeeper-testkit</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.setkeeper</groupId>
+      <artifactId>setkeeper-engine</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -49,6 +49,13 @@ final class CopyOptions {
   private List<String> files = List.of();
 
   @Option(
+      names = "--service-account",
+      paramLabel = "NAME",
+      description =
+          "The ServiceAccount of the copy's pods, such as one with a cloud identity. It must exist in the namespace of --into.")
+  private Optional<String> account = Optional.empty();
+
+  @Option(
       names = "--replicas",
       paramLabel = "N",
       description = "The number of members. The default is the original's.")
@@ -98,7 +105,7 @@ final class CopyOptions {
    * @throws CommandException if an option can't be used
    */
   BackupChoice choice(SetOption set, Environment environment) {
-    RestoreOptions.check(into, replicas);
+    RestoreOptions.check(into, account, replicas);
     Overrides overrides =
         new Overrides(
             storageClass,
@@ -117,7 +124,7 @@ final class CopyOptions {
             false,
             image,
             into,
-            Optional.empty(),
+            account,
             replicas,
             storage.map(ResizeRequest::parseSize),
             RestoreOptions.isAnyway(environment),

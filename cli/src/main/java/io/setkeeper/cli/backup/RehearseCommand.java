@@ -181,6 +181,10 @@ public final class RehearseCommand implements Callable<Integer>, CommandAfterDas
         keep || manifests.isEmpty(),
         "--output-dir needs --keep",
         "Add --keep, or omit --output-dir");
+    require(
+        !keep || choice.restore().serviceAccount().isEmpty(),
+        "A kept copy must have no cloud identity, so --keep takes no --service-account",
+        "Omit it, and set storage keys that may only read");
     require(!yes, "--yes needs --abort", "Omit --yes");
     require(
         upgradeTo.isPresent() || (upgradeImage.isEmpty() && via.isEmpty() && mongod.isEmpty()),

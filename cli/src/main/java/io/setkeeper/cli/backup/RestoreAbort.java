@@ -47,6 +47,7 @@ record RestoreAbort(RestoreArguments arguments, List<RestoreMode> chosen) {
     Optional<String> time = arguments.to().map(_ -> arguments.request().to().argument());
     List<RestoreState> found =
         arguments.options().selector(arguments.set(), session).find(session.kube()).stream()
+            .filter(state -> !state.belongsToRehearsal())
             .filter(state -> chosen.stream().allMatch(it -> it.matches(state.mode())))
             .filter(state -> time.map(it -> hasTarget(state, it)).orElse(true))
             .toList();

@@ -165,13 +165,7 @@ final class RestoreOptions {
    * @throws CommandException if one of them can't be used
    */
   RestoreRequest request(String time, boolean readOnly, Optional<Integer> replicas) {
-    check(into, replicas);
-    checkName("--service-account", account, ACCOUNT);
-    if (account.isPresent() && into.isEmpty()) {
-      throw new CommandException(
-          "--service-account needs --into",
-          "Specify the ServiceAccount's namespace: --into NAMESPACE");
-    }
+    check(into, account, replicas);
     return new RestoreRequest(
         RestoreTime.target(time, Instant.now(), ZoneId.systemDefault()),
         readOnly,
@@ -183,9 +177,15 @@ final class RestoreOptions {
         isAnyway(streams.environment()));
   }
 
-  /** Checks the values of {@code --into} and {@code --replicas}. */
-  static void check(Optional<String> into, Optional<Integer> replicas) {
+  /** Checks the values of {@code --into}, {@code --service-account} and {@code --replicas}. */
+  static void check(Optional<String> into, Optional<String> account, Optional<Integer> replicas) {
     checkName("--into", into, NAMESPACE);
+    checkName("--service-account", account, ACCOUNT);
+    if (account.isPresent() && into.isEmpty()) {
+      throw new CommandException(
+          "--service-account needs --into",
+          "Specify the ServiceAccount's namespace: --into NAMESPACE");
+    }
     if (replicas.filter(count -> count < 1 || count > MOST_MEMBERS).isPresent()) {
       throw new CommandException(
           "A replica set can't have %d members".formatted(replicas.get()),

@@ -141,4 +141,22 @@ class RestoreCommandTest {
         .isInstanceOf(CommandException.class)
         .hasMessageContainingAll("'yesterday' is not a time", "2026-12-17 14:03:07");
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--keep, --keep needs --into",
+    "--output-dir x, --output-dir needs --keep",
+    "--upgrade-image mongo:8.0, need --upgrade-to",
+    "--upgrade-to eight, is not a MongoDB version",
+    "--upgrade-to 8.0 --upgrade-image mongo:7.0, names MongoDB 7.0",
+    "--scrub missing.js, The script missing.js can't be read",
+    "--keep --into a --service-account b, must have no cloud identity",
+    "--into mine, The repository's address can't be read from the Secrets of statefulset/mongo"
+  })
+  void aRehearsalThatCannotBeginChangesNothing(String options, String cause) {
+    assertThat(run("rehearse " + options)).isEqualTo(2);
+
+    assertThat(err.toString()).contains(cause);
+    assertThat(api.requests()).allMatch(it -> it.startsWith("GET"));
+  }
 }

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.setkeeper.cli.InProcess;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.RestoreTestResult;
+import io.setkeeper.status.backup.LastRehearsal;
 import io.setkeeper.testkit.Printed;
 import io.setkeeper.testkit.Run;
 import io.setkeeper.testkit.kubernetes.ApiResponse;
@@ -343,5 +345,32 @@ class ChecklistTest {
         .anyMatch(it -> it.startsWith("setkeeper scale"))
         .anyMatch(it -> it.startsWith("setkeeper auth on"))
         .allSatisfy(it -> assertThat(cloud.type(it + " --help").err()).isEmpty());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "3, '', met: passed 3d ago",
+    "91, '', unmet: passed 91d ago",
+    "3, crash, unmet: failed 3d ago (crash)"
+  })
+  void onlyARecentRehearsalThatHasPassedCounts(int days, String failed, String expected)
+      throws IOException {
+    cloud.eks().nodes("n%d", "4", "16Gi", "200Gi", "a", "b", "c");
+    create("");
+    apply();
+    assertThat(said("rehearsal"))
+        .startsWith("unmet: none is recorded\nsetkeeper rehearse statefulset/shop");
+    LastRehearsal last =
+        new LastRehearsal(
+            Instant.now().minus(Duration.ofDays(days)),
+            failed.isEmpty() ? List.of() : List.of(failed),
+            List.of(),
+            Optional.empty());
+    ObjectNode lease = Meta.create("coordination.k8s.io/v1", "Lease", "shop", "shop-rehearsal");
+    Json.with(lease, "metadata", "annotations")
+        .put(Annotations.LAST_REHEARSAL, last.json().put("format", 1).toString());
+    cloud.store(lease.toString());
+
+    assertThat(said("rehearsal")).startsWith(expected);
   }
 }

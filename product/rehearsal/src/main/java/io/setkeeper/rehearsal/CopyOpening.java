@@ -53,10 +53,19 @@ record CopyOpening(CopyPlace place, Path directory) {
     }
   }
 
-  StepReport open(RunningCopy copy) throws InterruptedException {
+  /**
+   * Opens the copy.
+   *
+   * @param checkOwn fails if another command has taken the rehearsal over, and may replace the copy
+   */
+  StepReport open(RunningCopy copy, Runnable checkOwn) throws InterruptedException {
     Kube kube = copy.kube();
+    try (CopyClient client = CopyClient.open(copy, copy.deployment())) {
+      copy.dataSets().forEach(it -> client.databaseOn(it).drop());
+    }
     new CopyRemoval(kube, place, List.of()).deleteRepositorySecrets();
     List<MongoSet> sets = copy.deployment().statefulSets();
+    copy.progress().println("Restarting the members without the restoring container");
     for (MongoSet set : sets) {
       cleanPods(copy, set);
     }
@@ -68,8 +77,11 @@ record CopyOpening(CopyPlace place, Path directory) {
     for (Kind kind : List.of(Kind.NETWORK_POLICY, Kind.STATEFUL_SET)) {
       for (JsonNode object :
           kube.list(kind, place.namespace()).stream().filter(place::owns).toList()) {
-        CopyIsolation.opening(object)
-            .ifPresent(it -> kube.patch(place.ref(kind, Json.name(object)), it));
+        checkOwn.run();
+        for (ObjectNode patch : CopyIsolation.opening(object).stream().toList()) {
+          Json.with(patch, "metadata").put("uid", Json.uid(object));
+          kube.patch(place.ref(kind, Json.name(object)), patch);
+        }
       }
     }
     List<String> users = CopyIsolation.users(copy.statefulSet(copy.deployment().users()));
@@ -88,7 +100,7 @@ record CopyOpening(CopyPlace place, Path directory) {
                 directory,
                 users.stream()
                     .findFirst()
-                    .map(it -> "; connection Secret " + UserAnnotations.connectionOf(it))
+                    .map(it -> "; Secret " + UserAnnotations.connectionOf(it))
                     .orElse("")));
   }
 

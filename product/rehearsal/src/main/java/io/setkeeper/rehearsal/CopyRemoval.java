@@ -12,6 +12,7 @@ import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.remote.cluster.SavedStatefulSet;
 import io.setkeeper.repository.restic.RepositoryVariables;
+import io.setkeeper.restore.common.RestoringPod;
 import io.setkeeper.restore.state.RestoreStore;
 import io.setkeeper.system.DurationText;
 import io.setkeeper.system.Poll;
@@ -56,9 +57,18 @@ record CopyRemoval(Kube kube, CopyPlace place, List<String> statefulSets) {
   /**
    * Checks that the copy is still the rehearsal's.
    *
-   * @throws CommandException if a StatefulSet was replaced, or has been put into service
+   * @throws CommandException if a StatefulSet was replaced or has been put into service, or if a
+   *     PVC has got a volume with other data
    */
   void check() {
+    Optional<JsonNode> misplaced =
+        own(Kind.POD).stream().filter(it -> new RestoringPod(it).hasOtherData()).findFirst();
+    if (misplaced.isPresent()) {
+      throw new CommandException(
+          "The volume of pod/%s in namespace %s has data that is not the copy's, and may be deleted with its PVC"
+              .formatted(Json.name(misplaced.get()), place.namespace()),
+          "Save that data, or give the PersistentVolume the reclaim policy Retain. Then delete the StatefulSet yourself");
+    }
     for (String name : statefulSets) {
       Optional<ObjectNode> found = kube.find(place.ref(Kind.STATEFUL_SET, name));
       if (found.filter(it -> !place.owns(it)).isPresent()) {
@@ -82,7 +92,7 @@ record CopyRemoval(Kube kube, CopyPlace place, List<String> statefulSets) {
   List<String> run(boolean keepsSecrets, Duration timeout) throws InterruptedException {
     check();
     List<String> retained = retainedVolumes();
-    CopyRestore.unfinished(kube, place).forEach(new RestoreStore(kube)::finish);
+    release();
     if (!Poll.of(Duration.ofMillis(500), timeout)
         .until(() -> KINDS.stream().mapToInt(this::deleteAll).sum() == 0)) {
       throw CommandException.notHealthy(
@@ -98,12 +108,19 @@ record CopyRemoval(Kube kube, CopyPlace place, List<String> statefulSets) {
       new SavedStatefulSet(kube, place.ref(Kind.STATEFUL_SET, name)).forget();
     }
     var _ = deleteAll(Kind.NETWORK_POLICY);
-    if (keepsSecrets) {
-      deleteRepositorySecrets();
-    } else {
+    if (!keepsSecrets) {
       var _ = deleteAll(Kind.SECRET);
     }
     return retained;
+  }
+
+  /**
+   * Deletes only what a set that stays must not keep: the rehearsal's restore and repository
+   * Secret.
+   */
+  void release() {
+    CopyRestore.unfinished(kube, place).forEach(new RestoreStore(kube)::finish);
+    deleteRepositorySecrets();
   }
 
   /** Deletes the password and the keys of the repository. */
@@ -116,7 +133,10 @@ record CopyRemoval(Kube kube, CopyPlace place, List<String> statefulSets) {
   private List<JsonNode> own(Kind kind) {
     // The restore leaves out a PodDisruptionBudget that the user may not list.
     Supplier<List<JsonNode>> list =
-        () -> kube.list(kind, place.namespace(), Labels.REHEARSAL + "=" + place.id());
+        () ->
+            kube.list(kind, place.namespace(), Labels.REHEARSAL + "=" + place.id()).stream()
+                .filter(place::owns)
+                .toList();
     return kind == Kind.POD_DISRUPTION_BUDGET ? Kube.ifAllowed(list).orElse(List.of()) : list.get();
   }
 

@@ -7,6 +7,8 @@ import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.Procedure;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.engine.wording.Wording;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.KubeSession;
 import io.setkeeper.restore.common.RestoreReason;
@@ -61,7 +63,7 @@ final class CopyRestore {
             .filter(
                 it ->
                     new CopyPlace(it.namespace(), it.sourceNamespace(), it.source()).equals(place))
-            .filter(it -> it.command().indexOf(Rehearsal.COMMAND) == 0)
+            .filter(RestoreState::belongsToRehearsal)
             .toList();
   }
 
@@ -79,7 +81,16 @@ final class CopyRestore {
    * @throws CommandException if one fails
    */
   void check() {
-    try (Operation operation = new Operation(this::newRestore)) {
+    check(Optional.of(at.kube()));
+  }
+
+  /** Makes those that don't depend on the namespace, which still has the previous copy. */
+  void checkSource() {
+    check(Optional.empty());
+  }
+
+  private void check(Optional<Kube> destination) {
+    try (Operation operation = new Operation(() -> newRestore(destination))) {
       Optional<StepResult.Blocked> blocked = operation.plan().blocked();
       if (blocked.isPresent()) {
         throw wording().refusal(blocked.get());
@@ -87,9 +98,9 @@ final class CopyRestore {
     }
   }
 
-  private RestoreProcedure newRestore() {
+  private RestoreProcedure newRestore(Optional<Kube> destination) {
     return new RestoreProcedure(
-        Optional.of(at.kube()),
+        destination,
         source,
         source.stored().request(),
         Clock.systemDefaultZone(),
@@ -112,7 +123,7 @@ final class CopyRestore {
                         source.stored().request(),
                         request.invocation(),
                         Clock.systemDefaultZone()))
-            .orElseGet(this::newRestore);
+            .orElseGet(() -> newRestore(Optional.of(at.kube())));
     try (Operation operation = new Operation(() -> new Watched<>(restore, this::checkPods))) {
       driver.run(operation, wording(), RestoreProcedure.POLL_INTERVAL);
     }
@@ -131,6 +142,14 @@ final class CopyRestore {
         isBusy,
         progress);
     restored.complete().forEach(progress::println);
+    // The restore's last ConfigMap loses its owner when resize replaces the StatefulSet.
+    CopyPlace place = source.place();
+    at.kube().list(Kind.CONFIG_MAP, place.namespace()).stream()
+        .filter(restored.state()::owns)
+        .forEach(
+            it ->
+                at.kube()
+                    .patch(place.ref(Kind.CONFIG_MAP, Json.name(it)), place.mark(Json.object())));
   }
 
   /** A restore waits for somebody to fix such a problem. Nobody watches a rehearsal. */

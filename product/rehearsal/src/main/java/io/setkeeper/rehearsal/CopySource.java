@@ -35,12 +35,14 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param stored its request names the copy's namespace
  * @param original the running deployment, if this Kubernetes cluster has it
+ * @param usesAnyNode whether the pods have lost the rules that spread them
  */
 record CopySource(
     CopyPlace place,
     StoredDeployment stored,
     RepositorySource rebuilt,
-    Optional<MongoDeployment> original)
+    Optional<MongoDeployment> original,
+    boolean usesAnyNode)
     implements RestoreSource {
   @Override
   public MongoSet set() {

@@ -2,8 +2,10 @@ package io.setkeeper.rehearsal;
 
 import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.CloudIdentity;
+import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.BackupIdentity;
 import io.setkeeper.manifests.pod.PodEditor;
@@ -34,8 +36,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -79,7 +83,8 @@ record CopySourceReader(
       throw needsReadOnlyKeys("this command's environment has none");
     }
     StoredDeployment read = readRepository(repository, selected);
-    Optional<MongoDeployment> original = selected.or(() -> find(read));
+    Optional<MongoDeployment> original =
+        selected.or(() -> find(read).filter(it -> isOriginal(it, read)));
     if (request.keep() && original.filter(it -> hasAnyOf(it, keys)).isPresent()) {
       throw needsReadOnlyKeys(
           "those in this command's environment are the set's own, which can write");
@@ -95,7 +100,7 @@ record CopySourceReader(
     boolean mayUseIdentity =
         hasIdentity
             && !request.keep()
-            && own.filter(it -> it.secret().keys().isEmpty()).isPresent();
+            && (keys.isEmpty() || own.filter(it -> it.secret().keys().isEmpty()).isPresent());
     String namespace =
         choice
             .restore()
@@ -106,6 +111,11 @@ record CopySourceReader(
                     : CopyPlace.usualNamespace(read.originalNamespace(), read.owner()));
     CopyPlace place = new CopyPlace(namespace, read.originalNamespace(), reference(read));
     checkNamespace(place, hasIdentity && namespace.equals(trusted));
+    boolean usesIdentity = mayUseIdentity && namespace.equals(trusted);
+    if (hasIdentity && !usesIdentity && !request.keep()) {
+      notes.accept(
+          "Note: the pods' cloud identity is not tested. For that, omit --from and --into");
+    }
     if (request.keep()) {
       read.lost().forEach(it -> BackupIdentity.removeFrom(PodEditor.of(it.statefulSet())));
     }
@@ -126,16 +136,20 @@ record CopySourceReader(
             at.kube(),
             isLocal,
             it -> !place.owns(it) && !Meta.kind(it).equals(Kind.NETWORK_POLICY.kind()),
-            mayUseIdentity && namespace.equals(trusted) ? access.withoutKeys() : access,
+            usesIdentity ? access.withoutKeys() : access,
             choice.overrides(),
             notes);
     rebuilt.leftOut(isLocal).ifPresent(notes);
     rebuilt.sets().stream().limit(1).forEach(CopySourceReader::checkNewCredentials);
-    CopySource source = new CopySource(place, stored, rebuilt, original);
+    CopySource source =
+        new CopySource(place, stored, rebuilt, original, choice.overrides().anyNode());
     checkNoForeignObjects(source);
-    if (request.keep() && request.scrub().isPresent() && !source.set().requiresAuth()) {
+    noteGivenSecrets(source);
+    if (request.keep()
+        && request.scrub().isPresent()
+        && !DataSteps.requiresAuth(source.read().template())) {
       throw new CommandException(
-          "%s has no authentication, so applications could connect before the script has finished"
+          "%s does not require authentication, so applications could connect before the script has finished"
               .formatted(place.source()),
           "Enable it first: setkeeper auth on");
     }
@@ -189,6 +203,17 @@ record CopySourceReader(
     } catch (CommandException runsElsewhere) {
       return Optional.empty();
     }
+  }
+
+  /** Another Kubernetes cluster may have an unrelated set of the same name. */
+  private boolean isOriginal(MongoDeployment found, StoredDeployment stored) {
+    Ref state =
+        Ref.to(Kind.CONFIG_MAP, found.namespace(), DeclaredSet.recordName(found.users().name()));
+    return at.kube()
+        .findIfAllowed(state)
+        .map(it -> Json.text(it, "data", "replicaSetId"))
+        .filter(stored.choice().sets().getFirst().sets()::contains)
+        .isPresent();
   }
 
   /** Only a write would show that keys can't write, and a rehearsal makes none. */
@@ -245,6 +270,27 @@ record CopySourceReader(
           "The copy would have the original's %s, because its pods don't take that from a Secret"
               .formatted(String.join(" and ", shared)),
           "Pass a StatefulSet with such a Secret for the copy: -f FILE|DIR");
+    }
+  }
+
+  private void noteGivenSecrets(CopySource source) {
+    Set<String> given =
+        source.stored().lost().stream()
+            .flatMap(it -> it.given().stream())
+            .filter(it -> Meta.kind(it).equals(Kind.SECRET.kind()))
+            .map(Json::name)
+            .collect(Collectors.toCollection(TreeSet::new));
+    given.removeAll(source.stored().credentials());
+    given.retainAll(
+        source.parts().stream()
+            .flatMap(it -> it.around().stream())
+            .map(Manifest::ref)
+            .filter(it -> it.type() == Kind.SECRET)
+            .map(Ref::name)
+            .toList());
+    if (!given.isEmpty()) {
+      notes.accept(
+          "Note: the copy gets these Secrets from your files: " + String.join(", ", given));
     }
   }
 

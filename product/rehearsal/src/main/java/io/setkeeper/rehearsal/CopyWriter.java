@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -40,7 +41,10 @@ final class CopyWriter {
    * @param stall the longest time between two acknowledged writes
    */
   record Tally(long acknowledged, long failed, long lost, Duration stall) {
-    StepReport after(String what) {
+    /**
+     * @param hasFailover without one, writes pause for as long as a member restarts
+     */
+    StepReport after(String what, boolean hasFailover) {
       String paused =
           String.format(Locale.ROOT, "writes paused for %.1f s", stall.toMillis() / 1000.0);
       if (lost > 0) {
@@ -48,7 +52,7 @@ final class CopyWriter {
             "%s; %d of %d acknowledged writes are lost".formatted(what, lost, acknowledged),
             "Check that the volumes honor fsync and outlive their pods. If they do, report this as a bug");
       }
-      if (stall.compareTo(LONGEST_STALL) > 0) {
+      if (hasFailover && stall.compareTo(LONGEST_STALL) > 0) {
         return StepReport.failed(
             "%s; %s, so drivers would time out".formatted(what, paused),
             "Check the members' CPU, disks and network: docs/concepts/failover.md");
@@ -66,8 +70,7 @@ final class CopyWriter {
   static StepReport during(RunningCopy copy, Work work) throws InterruptedException {
     try (CopyClient client = CopyClient.open(copy, copy.deployment())) {
       MongoDatabase database = client.databaseOn(copy.dataSets().getFirst());
-      CopyWriter writer = new CopyWriter(database.getCollection("writes"));
-      writer.collection.drop();
+      CopyWriter writer = new CopyWriter(database.getCollection("writes-" + UUID.randomUUID()));
       Thread thread = Thread.ofPlatform().name("writer").daemon().start(writer::write);
       String what;
       try {
@@ -79,8 +82,8 @@ final class CopyWriter {
         var _ = thread.join(LONGEST_STALL);
       }
       Tally tally = writer.tally();
-      database.drop();
-      return tally.after(what);
+      writer.collection.drop();
+      return tally.after(what, copy.dataSets().getFirst().replicas() >= 3);
     }
   }
 

@@ -1,8 +1,10 @@
 package io.setkeeper.rehearsal;
 
+import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.core.state.Plural;
 import io.setkeeper.core.users.Principal;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.users.Declarations;
 import io.setkeeper.mongodb.UserPasswords;
 import io.setkeeper.mongodb.connection.Credentials;
@@ -23,9 +25,15 @@ final class DataSteps {
     this.request = request;
   }
 
+  /** With {@code --transitionToAuth}, a client without a password may still do everything. */
+  static boolean requiresAuth(PodTemplate pod) {
+    return pod.member().filter(it -> it.authMode() == AuthMode.REQUIRED).isPresent();
+  }
+
   /** The restoring pods have done this before mongod listened, unless their image is older. */
   StepReport replacePasswords(RunningCopy copy) throws InterruptedException {
-    if (!copy.deployment().users().requiresAuth()) {
+    if (!requiresAuth(
+        MongoSet.template(copy.kube(), copy.statefulSet(copy.deployment().users())))) {
       return StepReport.notPossible(
           "like the original, the copy requires no authentication", "Enable it: setkeeper auth on");
     }

@@ -7,11 +7,13 @@ import com.mongodb.client.MongoDatabase;
 import com.mongodb.client.model.Filters;
 import com.mongodb.client.model.UpdateOptions;
 import io.setkeeper.core.vitals.OplogSpec;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.system.Poll;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BooleanSupplier;
 import org.bson.BsonTimestamp;
 import org.bson.Document;
 import org.bson.types.ObjectId;
@@ -25,10 +27,9 @@ import org.bson.types.ObjectId;
  */
 record OplogPurge(RunningCopy copy, CopyClient client) {
   private static final int MEBIBYTES_PER_WRITE = 4;
-  private static final int WRITES_PER_ROUND = 32;
 
-  /** More than the smallest oplog, and the largest chunk in which mongod truncates one. */
-  private static final int MOST_ROUNDS = 24;
+  /** mongod truncates the smallest oplog in chunks of about 17 MB. */
+  private static final int MEBIBYTES_PER_TRUNCATION = 20;
 
   /** Doubles four characters twenty times. */
   private static final Document PAD =
@@ -59,26 +60,29 @@ record OplogPurge(RunningCopy copy, CopyClient client) {
         members.stream().map(it -> entry(it, -1)).max(Comparator.naturalOrder()).orElseThrow();
     List<Document> settings = members.stream().map(OplogPurge::settings).toList();
     members.forEach(it -> admin(it, resize(OplogSpec.MIN_MEBIBYTES, 0)));
-    BooleanSupplier isCleared =
-        () -> members.stream().allMatch(it -> entry(it, 1).compareTo(scrubbed) > 0);
-    for (int round = 1; round <= MOST_ROUNDS && !isCleared.getAsBoolean(); round++) {
-      for (int i = 0; i < WRITES_PER_ROUND; i++) {
-        var _ =
-            padding.updateOne(
-                Filters.eq(new ObjectId()), List.of(PAD), new UpdateOptions().upsert(true));
+    pad(padding, OplogSpec.MIN_MEBIBYTES);
+    // mongod keeps the entries since its last checkpoint, and tries again only after more writes.
+    copy.progress().println("Waiting for the members' next checkpoint");
+    Poll poll = Poll.of(Duration.ofSeconds(4), copy.timeout());
+    while (members.stream().anyMatch(it -> entry(it, 1).compareTo(scrubbed) <= 0)) {
+      pad(padding, MEBIBYTES_PER_TRUNCATION);
+      if (!poll.pause()) {
+        throw CommandException.notHealthy(
+            "The oplog still has the original documents", "Wait longer: --timeout TIME");
       }
-      // mongod keeps the entries since its last checkpoint.
-      members.forEach(it -> admin(it, new Document("fsync", 1)));
-      copy.progress()
-          .println(
-              "  %d MiB of padding written"
-                  .formatted(round * WRITES_PER_ROUND * MEBIBYTES_PER_WRITE));
     }
-    copy.await("The oplog still has the original documents", isCleared);
     for (int i = 0; i < members.size(); i++) {
       admin(members.get(i), settings.get(i));
     }
     database.drop();
+  }
+
+  private static void pad(MongoCollection<Document> padding, long mebibytes) {
+    for (long written = 0; written < mebibytes; written += MEBIBYTES_PER_WRITE) {
+      var _ =
+          padding.updateOne(
+              Filters.eq(new ObjectId()), List.of(PAD), new UpdateOptions().upsert(true));
+    }
   }
 
   /** The time of a member's oldest entry, or of its newest for the direction -1. */

@@ -30,6 +30,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** The steps that test where a copy's pods run, and who can reach them. */
 record PlacementSteps(RunningCopy copy) {
   private static final int PLACES = 3;
+  private static final int ATTEMPTS = 6;
   private static final int NO_CONNECTION = 42;
   private static final Duration PROBE_LIFETIME = Duration.ofMinutes(15);
 
@@ -74,6 +75,10 @@ record PlacementSteps(RunningCopy copy) {
       if (kind == SinglePoint.Kind.DRAIN) {
         continue;
       }
+      if (kind == SinglePoint.Kind.ZONE && nodes.isEmpty()) {
+        return StepReport.notPossible(
+            risk.cause() + ". It is unknown whether there are other zones", "Allow list on nodes");
+      }
       Optional<Nodes> tooFew =
           nodes.filter(
               it -> (kind == SinglePoint.Kind.NODE ? it.all().size() : it.zones()) < PLACES);
@@ -105,8 +110,8 @@ record PlacementSteps(RunningCopy copy) {
     Ref admitted = copy.place().ref(Kind.POD, copy.place().name() + "-admitted");
     Ref rejected = copy.place().ref(Kind.POD, copy.place().name() + "-rejected");
     try {
-      start(admitted, copy.place().mark(probe(set, admitted, target, 10)));
-      start(rejected, probe(set, rejected, target, 3));
+      start(admitted, copy.place().mark(probe(set, admitted, target)));
+      start(rejected, probe(set, rejected, target));
       return networkPolicy(connects(admitted), connects(rejected), otherPolicies());
     } catch (ApiException e) {
       return StepReport.notPossible(
@@ -121,10 +126,10 @@ record PlacementSteps(RunningCopy copy) {
   static StepReport networkPolicy(
       boolean admittedConnects, boolean rejectedConnects, List<String> otherPolicies) {
     if (rejectedConnects) {
-      String connected = "a pod that it should reject has connected";
+      String connected = "a pod that should be rejected has connected";
       return otherPolicies.isEmpty()
           ? StepReport.notPossible(
-              "this Kubernetes cluster does not enforce NetworkPolicies: " + connected,
+              "this cluster does not enforce NetworkPolicies: " + connected,
               "Use a network plugin that does. Until then, any pod can reach the members")
           : StepReport.notPossible(
               connected,
@@ -132,7 +137,7 @@ record PlacementSteps(RunningCopy copy) {
                   .formatted(String.join(" or ", otherPolicies)));
     }
     return admittedConnects
-        ? StepReport.passed("it rejected one pod, and admitted another")
+        ? StepReport.passed("enforced: one pod was rejected, and one admitted")
         : StepReport.notPossible(
             "even a pod that it admits can't connect",
             "Check the egress rules of the copy's namespace");
@@ -145,7 +150,7 @@ record PlacementSteps(RunningCopy copy) {
         .toList();
   }
 
-  private ObjectNode probe(MongoSet set, Ref ref, String target, int attempts) {
+  private ObjectNode probe(MongoSet set, Ref ref, String target) {
     return new PlaceholderPod(copy.statefulSet(set), WellKnownKeys.HOSTNAME, PROBE_LIFETIME)
         .running(
             ref.name(),
@@ -155,7 +160,7 @@ record PlacementSteps(RunningCopy copy) {
                 CONNECT,
                 target,
                 String.valueOf(set.port()),
-                String.valueOf(attempts)));
+                String.valueOf(ATTEMPTS)));
   }
 
   private void start(Ref ref, ObjectNode pod) {

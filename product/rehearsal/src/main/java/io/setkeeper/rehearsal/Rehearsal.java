@@ -42,8 +42,6 @@ import tools.jackson.databind.node.ObjectNode;
  * only the {@link LastRehearsal} stays.
  */
 public final class Rehearsal {
-  /** The name of the command, by which a rehearsal knows its own restore. */
-  static final String COMMAND = "rehearse";
 
   /** The time in which a copy must be healthy again after a failed step. */
   private static final Duration RECOVERS_WITHIN = Duration.ofMinutes(1);
@@ -57,6 +55,7 @@ public final class Rehearsal {
   private final DataSteps data;
   private final PrintWriter progress;
   private final boolean isNamespaceNamed;
+  private volatile boolean hasRestored;
 
   private Rehearsal(
       KubeSession at,
@@ -109,15 +108,18 @@ public final class Rehearsal {
   private void check() throws InterruptedException {
     String abort = place.abortCommand(at.runtime());
     state.checkFree(request.invocation());
-    if (state.isUnfinished() && !state.command().equals(request.invocation().command())) {
+    if (state.isUnfinished()
+        && (!state.command().equals(request.invocation().command())
+            || state.is(Flag.WITH_TESTS) == request.tests().isEmpty())) {
       throw new CommandException(
           "The namespace %s has an unfinished rehearsal with other options"
               .formatted(place.namespace()),
-          "To resume it: setkeeper %s %s%s\n  To remove it: %s"
+          "To resume it: setkeeper %s %s%s%s\n  To remove it: %s"
               .formatted(
                   state.command().stream().map(ShellWord::of).collect(Collectors.joining(" ")),
                   place.source(),
                   at.runtime().options(place.sourceNamespace()),
+                  state.is(Flag.WITH_TESTS) ? " -- COMMAND" : "",
                   abort));
     }
     if (state.is(Flag.KEPT) && !request.keep()) {
@@ -142,6 +144,8 @@ public final class Rehearsal {
     if (!state.exists()) {
       awaitNamespace();
       restore.check();
+    } else if (!state.isUnfinished()) {
+      restore.checkSource();
     }
   }
 
@@ -182,8 +186,11 @@ public final class Rehearsal {
 
   /** The advice for a command that stops early. */
   public String continuation() {
-    return "The copy stays in namespace %s. To resume, run the same command again. To remove it: %s"
-        .formatted(place.namespace(), place.abortCommand(at.runtime()));
+    return "The copy stays in namespace %s%s. To resume, run the same command again. To remove it: %s"
+        .formatted(
+            place.namespace(),
+            hasRestored ? "" : ", with the repository's password and keys",
+            place.abortCommand(at.runtime()));
   }
 
   /** Runs the steps that are left. A step that fails is a result, and throws no exception. */
@@ -192,6 +199,7 @@ public final class Rehearsal {
     begin();
     List<RehearsalStep> steps = request.steps();
     for (RehearsalStep step : steps) {
+      hasRestored = hasPassed(RehearsalStep.RESTORE);
       if (state.report(step).isEmpty()) {
         progress.println(
             "[%d/%d] %s".formatted(steps.indexOf(step) + 1, steps.size(), step.action()));
@@ -213,6 +221,7 @@ public final class Rehearsal {
       state
           .restart(request.invocation().command())
           .set(Flag.KEPT, request.keep())
+          .set(Flag.WITH_TESTS, !request.tests().isEmpty())
           .set(Flag.TEMPORARY_NAMESPACE, !isNamespaceNamed);
     }
     state.takeOver(request.invocation());
@@ -287,7 +296,11 @@ public final class Rehearsal {
           data.test(
               copy(),
               "Read their output. They had the restored data, with the original's MongoDB version");
-      case SPREADING -> new PlacementSteps(copy()).spreading();
+      case SPREADING ->
+          source.usesAnyNode()
+              ? StepReport.notPossible(
+                  "--any-node has dropped the rules that spread the members", "")
+              : new PlacementSteps(copy()).spreading();
       case NETWORK_POLICY -> new PlacementSteps(copy()).networkPolicy();
       case POD_DELETION -> new PrimaryFaults(copy()).deletePod();
       case CRASH -> new PrimaryFaults(copy()).crash();
@@ -371,11 +384,10 @@ public final class Rehearsal {
     return state.report(step).filter(StepReport::hasPassed).isPresent();
   }
 
-  /** The write of the state shows that no other command is replacing the copy. */
   private StepReport open() throws InterruptedException {
     RunningCopy copy = copy();
     state.set(Flag.OPENED, true).set(Flag.SCRUBBED, request.scrub().isPresent()).save();
-    return opening().open(copy);
+    return opening().open(copy, state::checkOwn);
   }
 
   private StepReport remove() throws InterruptedException {

@@ -1,5 +1,6 @@
 package io.setkeeper.rehearsal;
 
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.KubeSession;
@@ -38,19 +39,34 @@ public record RehearsalAbort(
     }
     state.checkFree(by);
     CopyRemoval removal = new CopyRemoval(at.kube(), place, state.statefulSets());
-    removal.check();
+    try {
+      removal.check();
+    } catch (CommandException notOurs) {
+      if (!isConfirmed || isDryRun) {
+        throw new CommandException(
+            notOurs.what(), "To forget the rehearsal, and leave its objects: " + confirmed);
+      }
+      state.set(RehearsalState.Flag.TEMPORARY_NAMESPACE, false).takeOver(by);
+      removal.release();
+      CopyRemoval.forget(at.kube(), state);
+      return List.of(
+          notOurs.what(),
+          "The rehearsal is forgotten. Its objects stay, with the label %s=%s"
+              .formatted(Labels.REHEARSAL, place.id()));
+    }
     String copy = "the copy of %s in namespace %s".formatted(place.source(), place.namespace());
     if (isDryRun) {
       return List.of("1. Delete %s, with its PVCs".formatted(copy));
     }
-    state.set(RehearsalState.Flag.BROKEN, true).takeOver(by);
+    // If this command is killed, the next rehearsal begins again.
+    state.set(RehearsalState.Flag.FINISHED, true).takeOver(by);
     List<String> lines = new ArrayList<>(List.of("Removed " + copy));
     List<String> retained = removal.run(keepsSecrets, timeout);
     if (!retained.isEmpty()) {
       lines.add("Warning: " + CopyRemoval.aboutRetained(retained));
     }
     if (keepsSecrets) {
-      state.set(RehearsalState.Flag.FINISHED, true).save();
+
       lines.add("Its Secrets stay for the next refresh. To delete them too: " + confirmed);
     } else {
       CopyRemoval.forget(at.kube(), state);

@@ -126,7 +126,7 @@ public final class RehearsalPlan {
       lines.add("The present copy is deleted first, with its data. Its Secrets stay.");
     }
     lines.add(
-        "Whoever may read Secrets, create pods or run commands in pods in namespace %s can see the original data%s, and the repository's password during the restore."
+        "Whoever may read Secrets, create pods or run commands in pods in namespace %s can see the original data%s, and the repository's password and keys during the restore."
             .formatted(
                 place.namespace(),
                 request.scrub().isPresent() ? " until your script has finished" : ""));

@@ -35,6 +35,8 @@ final class RehearsalState {
     TEMPORARY_NAMESPACE,
     /** The copy is meant to stay. */
     KEPT,
+    /** The user's tests are among the steps. They are not stored, because they may have secrets. */
+    WITH_TESTS,
     /** Applications may have the copy's Secrets. */
     OPENED,
     /** It has been opened without personal data. */

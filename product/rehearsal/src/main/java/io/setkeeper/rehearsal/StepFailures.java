@@ -33,8 +33,7 @@ record StepFailures(CopyPlace place) {
     return Optional.ofNullable(
         Map.<DiagnosticCode, String>of(
                 StatusCode.POD_NOT_CREATED,
-                "Raise the quota of the namespace %s, or change its admission rules. --dry-run prints what the copy needs"
-                    .formatted(place.namespace()),
+                "Raise the quota or change the admission rules, or choose another namespace with --into. --dry-run prints what the copy needs",
                 StatusCode.POD_UNSCHEDULABLE,
                 "Add nodes with room for the copy, or let it use others with --any-node. --dry-run prints what it needs",
                 StatusCode.IMAGE_PULL_FAILED,

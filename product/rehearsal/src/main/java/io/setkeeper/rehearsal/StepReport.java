@@ -82,6 +82,9 @@ record StepReport(ObjectNode json) {
 
   /** The result in a word or two. */
   String word() {
-    return hasFailed() ? "FAILED" : Json.text(json, "result").replace('-', ' ');
+    if (hasFailed()) {
+      return "FAILED";
+    }
+    return hasPassed() ? "passed" : "not possible";
   }
 }

@@ -121,7 +121,8 @@ public record UnfinishedRestore(
   public String title() {
     String what =
         switch (state.mode()) {
-          case NEW_SET -> "Unfinished restore to";
+          case NEW_SET ->
+              state.belongsToRehearsal() ? "Rehearsal with the data of" : "Unfinished restore to";
           case AT -> "Temporary set with the data of";
           case COLLECTIONS -> "Unfinished restore of collections to";
           case IN_PLACE -> "Unfinished in-place restore to";

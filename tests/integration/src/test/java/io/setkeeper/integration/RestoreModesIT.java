@@ -73,6 +73,39 @@ class RestoreModesIT {
     assertThat(elsewhere.ok("backup", "list", from)).contains("mongo");
   }
 
+  @Test
+  void aRehearsalThatIsKilledIsAbortedAndTheNextOneKeepsACopyWithItsOwnPasswords() {
+    set.backups().awaitArchived(time);
+    String manifests = set.directory().resolve("staging").toString();
+    String[] keep = {
+      "rehearse",
+      "-n",
+      "default",
+      "--keep",
+      "--into=staging",
+      "--replicas=1",
+      "--output-dir=" + manifests
+    };
+    setkeeper.killAt("statefulset.apps/mongo created", keep);
+    assertThat(setkeeper.ok("rehearse", "--abort", "--into=staging")).contains("Removed the copy");
+    assertThat(set.client().secrets().inNamespace("staging").list().getItems()).isEmpty();
+
+    assertThat(setkeeper.ok(keep)).contains("The copy is open in namespace staging");
+
+    assertThat(setkeeper.ok("status", "-n", "default")).contains("Last rehearsal: passed");
+    assertThat(Path.of(manifests, "statefulset.yaml"))
+        .content()
+        .doesNotContain("RESTIC", "name: restore");
+    assertThatThrownBy(() -> set.orders().in("staging").ids())
+        .isInstanceOf(MongoSecurityException.class);
+    Cli withOwnSecrets = setkeeper.with(Map.of("MONGODB_USERNAME", "", "MONGODB_PASSWORD", ""));
+    try (MongoClient copy =
+        MongoClients.create(withOwnSecrets.ok("uri", "--login", "-n", "staging"))) {
+      assertThat(Orders.of(copy).distinct("_id", String.class)).contains("wanted");
+    }
+    setkeeper.ok("rehearse", "--abort", "--into=staging", "--yes");
+  }
+
   /** The intruder works on a copy of the repository, because the other tests still need it. */
   @Test
   void thePastIsReadFromAnIsolatedRepositoryAfterItsSourceWasForgedAndErased() {

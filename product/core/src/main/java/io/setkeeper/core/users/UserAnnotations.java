@@ -24,10 +24,16 @@ public record UserAnnotations(Map<String, String> texts) {
     texts = Map.copyOf(texts);
   }
 
-  /** Picks them from all annotations of a StatefulSet. */
+  /**
+   * Picks them from all annotations of a StatefulSet. The closed copy of a rehearsal declares no
+   * users, even after its manifests were applied again: they would get the unscrubbed data.
+   */
   public static UserAnnotations of(Map<String, String> annotations) {
     Map<String, String> own = new HashMap<>(annotations);
     own.keySet().retainAll(KEYS);
+    if (!annotations.getOrDefault(Annotations.WHEN_OPEN, "").isEmpty()) {
+      own.remove(Annotations.USERS);
+    }
     return new UserAnnotations(own);
   }
 

@@ -70,6 +70,7 @@ public record RestoreState(
 
   static final String FORMAT = "1";
 
+  private static final String REHEARSE = "rehearse";
   private static final String KEY = "restore.json";
 
   /** The kinds of restores. Their names are stored. */
@@ -143,7 +144,16 @@ public record RestoreState(
 
   /** The same for its removal. */
   public String abortCommand() {
-    return "restore %s --abort --into %s".formatted(ShellWord.of(source), ShellWord.of(namespace));
+    return "%s %s --abort --into %s"
+        .formatted(
+            belongsToRehearsal() ? REHEARSE : "restore",
+            ShellWord.of(source),
+            ShellWord.of(namespace));
+  }
+
+  /** Whether it is the first step of a rehearsal, which also removes it. */
+  public boolean belongsToRehearsal() {
+    return command.indexOf(REHEARSE) == 0;
   }
 
   /** The advice with both commands. */

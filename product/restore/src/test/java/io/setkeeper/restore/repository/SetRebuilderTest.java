@@ -24,6 +24,7 @@ import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.repository.history.Backups;
 import io.setkeeper.repository.history.StoredSet;
+import io.setkeeper.restore.common.LeakedCredentials;
 import io.setkeeper.restore.common.RestoreRequest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,6 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -594,5 +596,28 @@ class SetRebuilderTest {
 
     assertThat(values(rebuild(false), Kind.SECRET, "next"))
         .containsEntry("RESTIC_PASSWORD", "sesame");
+  }
+
+  @Test
+  void aCopyTakesNoCredentialFromTheFilesButKeepsTheOtherSecrets() {
+    String secret =
+        "{apiVersion: v1, kind: Secret, metadata: {name: %s}, stringData: {username: ann, password: old, key: old, ca.crt: old}}\n---\n";
+    String given =
+        Stream.of("login", "tls", "mongo-ca", "mongo-backup", "exporter")
+            .map(secret::formatted)
+            .collect(Collectors.joining());
+    String description =
+        "{\"statefulSet\": %s, \"variables\": {\"MONGODB_USERNAME\": \"ann\"}, \"mongodOptions\": %s}"
+            .formatted(parse(statefulSet).getFirst(), options);
+    LostSet lost = LostSet.of(STORED, Optional.of(description), parse(given));
+
+    RebuiltSet rebuilt = rebuild(lost.without(lost.credentials()), false);
+
+    assertThat(rebuilt.notes().replaced())
+        .containsExactlyInAnyOrder(LeakedCredentials.Part.values());
+    assertThat(rebuilt.original().around())
+        .filteredOn(it -> it.object().toString().contains("\"old\""))
+        .map(it -> it.ref().name())
+        .containsExactly("exporter");
   }
 }

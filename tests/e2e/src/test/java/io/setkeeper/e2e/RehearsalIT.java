@@ -1,0 +1,296 @@
+package io.setkeeper.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.mongodb.MongoCredential;
+import com.mongodb.MongoSecurityException;
+import com.mongodb.client.MongoCollection;
+import io.setkeeper.fixture.Mongods;
+import io.setkeeper.fixture.Node;
+import io.setkeeper.fixture.Target;
+import io.setkeeper.fixture.TestSet;
+import io.setkeeper.testkit.Need;
+import io.setkeeper.testkit.Needs;
+import io.setkeeper.testkit.Run;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import org.bson.Document;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Rehearsals of the reference set, with the commands and the Roles of the manual. */
+@Tag("long")
+@Tag("cluster")
+@Needs({Need.RESTIC, Need.S3, Need.MONGOSH})
+@ClusterNeeds({
+  ClusterNeeds.Thing.WORKERS,
+  ClusterNeeds.Thing.MONGOD,
+  ClusterNeeds.Thing.BACKUPS,
+  ClusterNeeds.Thing.PERMISSIONS
+})
+@ResourceLock(Nodes.LOCK)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class RehearsalIT {
+  private static final Page PAGE = new Page("docs/operate/rehearse.md");
+  private static final String REHEARSE = PAGE.command("setkeeper rehearse shop -n");
+  private static final MongoCredential UNDECLARED =
+      MongoCredential.createCredential("reports", "shop", "of-production".toCharArray());
+
+  @TempDir private static Path directory = Path.of("");
+
+  private final Target target = Target.fromProperties();
+  private final Node node = target.node().orElseThrow();
+  private final List<String> versions =
+      target.releaseImages().stream().map(it -> it.replaceFirst(".*:", "")).toList();
+  private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+  private Bucket bucket;
+  private ReferenceSet shop;
+  private Terminal terminal;
+
+  @BeforeAll
+  void theReferenceSetRunsTheFormerVersion() throws IOException {
+    var _ = open(Nodes.up());
+    bucket = open(new Bucket(node, directory));
+    Target former = target.withMongod(target.releaseImages().getFirst());
+    shop = ReferenceSet.of(open(TestSet.in(former, "rehearsed", "shop")));
+    Terminal outside = Terminal.open(shop.members(), directory);
+    new Installation.Created(
+            outside, bucket, "--memory 1Gi --storage-class " + DiskFault.STORAGE_CLASS)
+        .install(former);
+    outside.type("setkeeper status -n shop --context prod --wait --timeout 10m");
+    // The bucket has the address of the Secret only in the cluster's network.
+    terminal = outside.inside(node);
+    orders(shop).insertOne(new Document("address", "Main Street 1"));
+    shop.database("shop")
+        .runCommand(
+            Document.parse("{createUser: 'reports', pwd: 'of-production', roles: ['read']}"));
+    shop.awaitArchive(Instant.now().plusSeconds(1));
+  }
+
+  private <T extends AutoCloseable> T open(T resource) {
+    opened.push(resource);
+    return resource;
+  }
+
+  @AfterAll
+  void close() throws Exception {
+    for (AutoCloseable resource : opened) {
+      resource.close();
+    }
+  }
+
+  private static MongoCollection<Document> orders(ReferenceSet set) {
+    return set.database("shop").getCollection("orders");
+  }
+
+  private Run failing(String command) {
+    Run run = terminal.run(command);
+    System.out.println(run.out());
+    assertThat(run.exitCode()).as("%s", run).isOne();
+    return run;
+  }
+
+  @Test
+  @Order(1)
+  void aQuotaThatIsTooSmallIsNamedAndOnlyTheCopyIsRemoved() {
+    try (TestSet small = TestSet.in(target, "rehearsal-quota", "shop")) {
+      small.kubectl().ok("create", "quota", "small", "--hard=requests.storage=30Gi");
+
+      assertThat(failing(REHEARSE + " --into " + small.namespace()).out())
+          .containsPattern("FAILED +Restore")
+          .contains("quota", "requests.storage");
+
+      assertThat(
+              small
+                  .kubectl()
+                  .ok("get", "all,secrets,pvc,roles,networkpolicies,quota,configmaps", "-o", "name")
+                  .lines())
+          .containsExactlyInAnyOrder("resourcequota/small", "configmap/kube-root-ca.crt");
+    }
+    assertThat(terminal.type("setkeeper status -n shop --context prod"))
+        .containsPattern("Last rehearsal: failed .* ago \\(restore\\)");
+  }
+
+  @Test
+  @Order(2)
+  void anImageThatCannotBePulledIsNamed() {
+    assertThat(
+            failing(REHEARSE + " --mongodb-image 127.0.0.1:1/missing:" + versions.getFirst()).out())
+        .containsPattern("FAILED +Restore")
+        .contains("127.0.0.1:1/missing", "Push the image");
+  }
+
+  @Test
+  @Order(3)
+  void aTestThatFailsOnlyAfterTheUpgradeAndAStorageClassThatCannotExpandAreNamed()
+      throws IOException {
+    Files.writeString(
+        directory.resolve("run-tests"),
+        """
+        #!/bin/sh
+        exec mongosh "$MONGODB_URI" --quiet --eval 'quit(db.orders.countDocuments() == 1 && db.version().startsWith("%s") ? 0 : 3)'
+        """
+            .formatted(versions.getFirst()));
+    String command =
+        PAGE.command("--upgrade-to")
+            .replace("8.0", versions.get(1) + " --replicas 1 --storage-class snapshots");
+
+    String report = failing("chmod +x run-tests\n" + command).out();
+
+    assertThat(report)
+        .containsPattern("passed +Your tests, before")
+        .containsPattern("passed +Upgrade .* to " + versions.get(1))
+        .containsPattern(
+            "FAILED +Your tests, after .* exited with 3\n +They passed before the upgrade")
+        .containsPattern("FAILED +Volume expansion")
+        .contains("snapshots", "allowVolumeExpansion");
+    assertThat(report.lines()).hasSizeLessThanOrEqualTo(30).allMatch(it -> it.length() <= 100);
+  }
+
+  @Test
+  @Order(4)
+  void theRolesOfTheManualResumeAKilledRehearsalWhichChangesOnlyItsResult() throws IOException {
+    Map<String, String> containers = shop.containers();
+    List<String> declared = shop.declared();
+    try (TestSet copy = TestSet.in(target, "rehearsal-roles", "shop")) {
+      Path kubeconfig =
+          Stranger.kubeconfig(shop.members(), Files.createDirectory(directory.resolve("pipeline")));
+      grant(shop.members(), "setkeeper-rehearse");
+      grant(copy, "setkeeper-copy");
+      Terminal pipeline = terminal.with(Map.of("KUBECONFIG", kubeconfig.toString()));
+      String command = PAGE.command("-o json").replace("shop-rehearsal", copy.namespace());
+      pipeline.command(command).killAt("Kill the primary's mongod");
+
+      Run resumed = pipeline.run(command).succeeded();
+
+      System.out.println(resumed.out());
+      assertThat(resumed.err()).contains("Resuming").doesNotContain("[1/");
+      JsonNode steps = JsonMapper.shared().readTree(resumed.out()).path("steps");
+      assertThat(
+              steps
+                  .valueStream()
+                  .filter(it -> it.path("result").asString().equals("passed"))
+                  .map(it -> it.path("step").asString()))
+          .contains(
+              "restore",
+              "recovery-time",
+              "credentials",
+              "pod-deletion",
+              "crash",
+              "volume-expansion",
+              "removal");
+      assertThat(resumed.out()).contains("this cluster does not enforce NetworkPolicies");
+      assertThat(copy.kubectl().ok("get", "all,secrets,pvc,leases,configmaps", "-o", "name"))
+          .isEqualTo("configmap/kube-root-ca.crt");
+    }
+    assertThat(shop.containers()).isEqualTo(containers);
+    assertThat(shop.declared()).isEqualTo(declared);
+    assertThat(terminal.type("setkeeper check shop -n shop --context prod"))
+        .containsPattern(" met +Rehearsal +passed");
+    assertThat(
+            terminal.type(
+                "setkeeper upgrade --dry-run -n shop --context prod --to " + versions.get(1)))
+        .contains("The last rehearsal passed", "setkeeper rehearse statefulset/shop --upgrade-to");
+  }
+
+  private void grant(TestSet namespace, String role) throws IOException {
+    String yaml =
+        new Page("docs/security/roles.md")
+            .block("yaml", "name: " + role)
+            .replaceFirst("namespace: [\\w-]+", "namespace: " + namespace.namespace());
+    namespace
+        .kubectl()
+        .ok("apply", "-f", Files.writeString(directory.resolve(role + ".yaml"), yaml).toString());
+    namespace
+        .kubectl()
+        .ok(
+            "create",
+            "rolebinding",
+            role,
+            "--role=" + role,
+            "--user=" + Stranger.account(shop.members()));
+  }
+
+  @Test
+  @Order(5)
+  void aStagingCopyOpensOnlyScrubbedAndKeepsItsSecretThroughRefreshes() throws IOException {
+    try (TestSet members = TestSet.existing(target, "staging", "shop")) {
+      ReferenceSet staging = ReferenceSet.of(members);
+      Terminal reader = terminal.with(bucket.forReading());
+      String command = PAGE.command("--keep") + " --replicas 1";
+      Path script =
+          Files.writeString(directory.resolve("scrub.js"), PAGE.block("js", "updateMany"));
+      assertThat(terminal.with(bucket.forWriting()).run(command).err())
+          .contains("the set's own, which can write");
+
+      System.out.println(reader.run(command).succeeded().out());
+
+      var binding = staging.binding();
+      MongoCredential application =
+          MongoCredential.createCredential(
+              "shop-app", "shop", staging.secret("shop-app-connection", "password").toCharArray());
+      assertThat(read(staging, application)).doesNotContainKey("address");
+      assertThat(
+              staging
+                  .database("local")
+                  .getCollection("oplog.rs")
+                  .countDocuments(new Document("o.address", "Main Street 1")))
+          .isZero();
+      assertRejects(staging, UNDECLARED);
+      assertRejects(
+          staging,
+          MongoCredential.createCredential(
+              "shop-app", "shop", shop.secret("shop-app", "password").toCharArray()));
+      assertThat(staging.secret("shop-auth", "key")).isNotEqualTo(shop.secret("shop-auth", "key"));
+      assertThat(staging.secret("shop-tls", "ca.crt"))
+          .isNotEqualTo(shop.secret("shop-tls", "ca.crt"));
+      assertThat(members.kubectl().ok("get", "secrets,statefulsets,pods", "-o", "yaml"))
+          .doesNotContain("RESTIC_");
+
+      Files.writeString(script, "throw new Error('a mistake')");
+      assertThat(reader.run(command).out())
+          .containsPattern("FAILED +Scrub")
+          .contains("closed to applications");
+      terminal.type("kubectl apply -f staging\nsetkeeper status -n staging --context prod --wait");
+      assertRejects(staging, application);
+
+      Files.writeString(script, PAGE.block("js", "updateMany"));
+      reader.type(command);
+      assertThat(staging.binding()).isEqualTo(binding);
+      assertThat(read(staging, application)).doesNotContainKey("address");
+      assertThat(orders(shop).find().first()).containsKey("address");
+    }
+  }
+
+  private static Document read(ReferenceSet set, MongoCredential user) {
+    try (Mongods mongods = set.as(user)) {
+      return mongods
+          .database(set.members().pod("shop-0"), "shop")
+          .getCollection("orders")
+          .find()
+          .first();
+    }
+  }
+
+  private static void assertRejects(ReferenceSet set, MongoCredential user) {
+    assertThatThrownBy(() -> read(set, user)).isInstanceOf(MongoSecurityException.class);
+  }
+}
