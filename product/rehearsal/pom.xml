@@ -19,6 +19,10 @@
       <artifactId>setkeeper-restore</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.google.code.findbugs</groupId>
+      <artifactId>jsr305</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.setkeeper</groupId>
       <artifactId>setkeeper-testkit</artifactId>
       <scope>test</scope>

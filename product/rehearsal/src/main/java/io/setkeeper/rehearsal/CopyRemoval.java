@@ -130,6 +130,13 @@ record CopyRemoval(Kube kube, CopyPlace place, List<String> statefulSets) {
         .forEach(it -> delete(Kind.SECRET, it));
   }
 
+  /** Deletes Secrets that a refresh would keep, so that the restore makes new ones. */
+  void deleteSecrets(List<String> names) {
+    own(Kind.SECRET).stream()
+        .filter(it -> names.contains(Json.name(it)))
+        .forEach(it -> delete(Kind.SECRET, it));
+  }
+
   private List<JsonNode> own(Kind kind) {
     // The restore leaves out a PodDisruptionBudget that the user may not list.
     Supplier<List<JsonNode>> list =

@@ -2,6 +2,7 @@ package io.setkeeper.rehearsal;
 
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.mongodb.backup.RecoveryTime;
 import io.setkeeper.mongodb.backup.Topology;
 import io.setkeeper.remote.cluster.Kube;
@@ -84,6 +85,14 @@ record CopySource(
   /** All StatefulSets, with the routers last. */
   List<Original> parts() {
     return Stream.concat(rebuilt.sets().stream().map(RebuiltSet::original), routers().stream())
+        .toList();
+  }
+
+  /** The Secrets with the password of the sidecars' user. */
+  List<String> passwordSecrets() {
+    return rebuilt.sets().stream()
+        .flatMap(it -> it.notes().password().stream())
+        .map(SecretEntry::secret)
         .toList();
   }
 

@@ -90,17 +90,24 @@ record CopySourceReader(
           "those in this command's environment are the set's own, which can write");
     }
 
+    if (request.keep() && selected.isEmpty() && !keys.isEmpty()) {
+      notes.accept(
+          "Note: the copy has this command's storage keys during its restore. Use keys that may only read");
+    }
+
     RepositorySecret access = RepositorySecret.of(repository, address, isLocal, read.choice());
     String trusted = CloudIdentity.restoreNamespace(read.originalNamespace());
-    boolean hasIdentity =
+    Optional<String> identity =
         PodTemplate.of(read.lost().getFirst().statefulSet())
             .backup()
-            .flatMap(BackupIdentity::storage)
-            .isPresent();
+            .flatMap(BackupIdentity::storage);
+    boolean hasIdentity = identity.isPresent();
+    boolean runsWithoutKeys =
+        !request.keep() && own.filter(it -> it.secret().keys().isEmpty()).isPresent();
     boolean mayUseIdentity =
-        hasIdentity
+        identity.filter(address.text()::startsWith).isPresent()
             && !request.keep()
-            && (keys.isEmpty() || own.filter(it -> it.secret().keys().isEmpty()).isPresent());
+            && (keys.isEmpty() || runsWithoutKeys);
     String namespace =
         choice
             .restore()
@@ -111,10 +118,15 @@ record CopySourceReader(
                     : CopyPlace.usualNamespace(read.originalNamespace(), read.owner()));
     CopyPlace place = new CopyPlace(namespace, read.originalNamespace(), reference(read));
     checkNamespace(place, hasIdentity && namespace.equals(trusted));
-    boolean usesIdentity = mayUseIdentity && namespace.equals(trusted);
+    boolean usesIdentity =
+        (mayUseIdentity && namespace.equals(trusted))
+            || (runsWithoutKeys && choice.restore().serviceAccount().isPresent());
     if (hasIdentity && !usesIdentity && !request.keep()) {
       notes.accept(
           "Note: the pods' cloud identity is not tested. For that, omit --from and --into");
+    } else if (runsWithoutKeys && !usesIdentity && !keys.isEmpty()) {
+      notes.accept(
+          "Note: the pods get this command's storage keys. To test an identity instead: --service-account NAME");
     }
     if (request.keep()) {
       read.lost().forEach(it -> BackupIdentity.removeFrom(PodEditor.of(it.statefulSet())));

@@ -5,7 +5,10 @@ import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoCollection;
 import com.mongodb.client.MongoDatabase;
 import com.mongodb.client.model.Filters;
+import com.mongodb.client.model.FindOneAndUpdateOptions;
+import com.mongodb.client.model.ReturnDocument;
 import com.mongodb.client.model.UpdateOptions;
+import com.mongodb.client.model.Updates;
 import io.setkeeper.core.vitals.OplogSpec;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.MongoSet;
@@ -58,7 +61,7 @@ record OplogPurge(RunningCopy copy, CopyClient client) {
     var _ = padding.insertOne(new Document());
     BsonTimestamp scrubbed =
         members.stream().map(it -> entry(it, -1)).max(Comparator.naturalOrder()).orElseThrow();
-    List<Document> settings = members.stream().map(OplogPurge::settings).toList();
+    List<Document> settings = firstSettings(padding, members);
     members.forEach(it -> admin(it, resize(OplogSpec.MIN_MEBIBYTES, 0)));
     pad(padding, OplogSpec.MIN_MEBIBYTES);
     // mongod keeps the entries since its last checkpoint, and tries again only after more writes.
@@ -96,6 +99,17 @@ record OplogPurge(RunningCopy copy, CopyClient client) {
             .projection(new Document("ts", 1))
             .first();
     return Objects.requireNonNull(entry).get("ts", BsonTimestamp.class);
+  }
+
+  /** The settings are stored, because a resumed purge finds the smallest size. */
+  private static List<Document> firstSettings(
+      MongoCollection<Document> padding, List<MongoClient> members) {
+    Document stored =
+        padding.findOneAndUpdate(
+            Filters.eq("settings"),
+            Updates.setOnInsert("members", members.stream().map(OplogPurge::settings).toList()),
+            new FindOneAndUpdateOptions().upsert(true).returnDocument(ReturnDocument.AFTER));
+    return Objects.requireNonNull(stored).getList("members", Document.class);
   }
 
   /** The command that gives a member its present settings again. */

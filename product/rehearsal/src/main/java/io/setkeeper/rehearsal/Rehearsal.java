@@ -261,6 +261,10 @@ public final class Rehearsal {
       if (!retained.isEmpty()) {
         progress.println("Warning: " + CopyRemoval.aboutRetained(retained));
       }
+      if (request.scrub().isPresent()) {
+        // Whoever has used the administrator's password must not see the original data.
+        removal().deleteSecrets(source.passwordSecrets());
+      }
       restore.check();
     }
     state.beginRestore(names(), source.time());

@@ -21,6 +21,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.bson.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -101,8 +102,8 @@ class RehearsalIT {
     return set.database("shop").getCollection("orders");
   }
 
-  private Run failing(String command) {
-    Run run = terminal.run(command);
+  private static Run failing(Terminal in, String command) {
+    Run run = in.run(command);
     System.out.println(run.out());
     assertThat(run.exitCode()).as("%s", run).isOne();
     return run;
@@ -114,7 +115,7 @@ class RehearsalIT {
     try (TestSet small = TestSet.in(target, "rehearsal-quota", "shop")) {
       small.kubectl().ok("create", "quota", "small", "--hard=requests.storage=30Gi");
 
-      assertThat(failing(REHEARSE + " --into " + small.namespace()).out())
+      assertThat(failing(terminal, REHEARSE + " --into " + small.namespace()).out())
           .containsPattern("FAILED +Restore")
           .contains("quota", "requests.storage");
 
@@ -133,7 +134,10 @@ class RehearsalIT {
   @Order(2)
   void anImageThatCannotBePulledIsNamed() {
     assertThat(
-            failing(REHEARSE + " --mongodb-image 127.0.0.1:1/missing:" + versions.getFirst()).out())
+            failing(
+                    terminal,
+                    REHEARSE + " --mongodb-image 127.0.0.1:1/missing:" + versions.getFirst())
+                .out())
         .containsPattern("FAILED +Restore")
         .contains("127.0.0.1:1/missing", "Push the image");
   }
@@ -153,7 +157,15 @@ class RehearsalIT {
         PAGE.command("--upgrade-to")
             .replace("8.0", versions.get(1) + " --replicas 1 --storage-class snapshots");
 
-    String report = failing("chmod +x run-tests\n" + command).out();
+    // As in another cluster, the command knows only the repository.
+    String report =
+        failing(
+                terminal.with(bucket.forReading()),
+                "chmod +x run-tests\n"
+                    + command.replace(
+                        "--upgrade-to",
+                        "--from %s --upgrade-to".formatted(bucket.addressInCluster())))
+            .out();
 
     assertThat(report)
         .containsPattern("passed +Your tests, before")
@@ -265,12 +277,14 @@ class RehearsalIT {
       assertThat(members.kubectl().ok("get", "secrets,statefulsets,pods", "-o", "yaml"))
           .doesNotContain("RESTIC_");
 
+      String administrator = staging.secret("shop-auth", "password");
       Files.writeString(script, "throw new Error('a mistake')");
       assertThat(reader.run(command).out())
           .containsPattern("FAILED +Scrub")
           .contains("closed to applications");
       terminal.type("kubectl apply -f staging\nsetkeeper status -n staging --context prod --wait");
       assertRejects(staging, application);
+      assertThat(staging.secret("shop-auth", "password")).isNotEqualTo(administrator);
 
       Files.writeString(script, PAGE.block("js", "updateMany"));
       reader.type(command);
@@ -282,11 +296,12 @@ class RehearsalIT {
 
   private static Document read(ReferenceSet set, MongoCredential user) {
     try (Mongods mongods = set.as(user)) {
-      return mongods
-          .database(set.members().pod("shop-0"), "shop")
-          .getCollection("orders")
-          .find()
-          .first();
+      return Objects.requireNonNull(
+          mongods
+              .database(set.members().pod("shop-0"), "shop")
+              .getCollection("orders")
+              .find()
+              .first());
     }
   }
 

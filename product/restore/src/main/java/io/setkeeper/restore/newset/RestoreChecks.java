@@ -85,6 +85,7 @@ record RestoreChecks(Destination destination, Original original, RestoreRequest 
   void checkNamespace(String namespace) {
     request
         .serviceAccount()
+        .filter(_ -> destination.isRunning())
         .filter(
             account -> destination.find(Ref.to(Kind.SERVICE_ACCOUNT, namespace, account)).isEmpty())
         .ifPresent(

@@ -14,6 +14,7 @@ import io.setkeeper.repository.restic.RepositoryVariables;
 import io.setkeeper.status.backup.BackupVariables;
 import io.setkeeper.status.backup.RepositoryAddress;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -104,6 +105,12 @@ public record OwnRepository(RepositoryAddress address, RepositorySecret secret) 
     boolean hasKeys = !secret.keys().isEmpty();
     all.keySet().removeIf(it -> it.matches(OF_RESTIC) || (hasKeys && RepositorySecret.isKey(it)));
     all.putAll(secret.variables());
+    if (!hasKeys && all.containsKey("AZURE_CLIENT_SECRET")) {
+      // The command's secret belongs to its own principal, and not to the set's identity.
+      Map<String, String> principal = new HashMap<>(command.variables());
+      principal.keySet().retainAll(List.of("AZURE_CLIENT_ID", "AZURE_TENANT_ID"));
+      all.putAll(principal);
+    }
     secret.files().forEach((name, text) -> all.put(name, directory.write(name, text).toString()));
     return new Environment(all);
   }
