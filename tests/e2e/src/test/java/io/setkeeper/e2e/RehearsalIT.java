@@ -153,9 +153,10 @@ class RehearsalIT {
         exec mongosh "$MONGODB_URI" --quiet --eval 'quit(db.orders.countDocuments() == 1 && db.version().startsWith("%s") ? 0 : 3)'
         """
             .formatted(versions.getFirst()));
+    StorageClasses.write("e2e-fixed", false);
     String command =
         PAGE.command("--upgrade-to")
-            .replace("8.0", versions.get(1) + " --replicas 1 --storage-class snapshots");
+            .replace("8.0", versions.get(1) + " --replicas 1 --storage-class e2e-fixed");
 
     // As in another cluster, the command knows only the repository.
     String report =
@@ -173,7 +174,7 @@ class RehearsalIT {
         .containsPattern(
             "FAILED +Your tests, after .* exited with 3\n +They passed before the upgrade")
         .containsPattern("FAILED +Volume expansion")
-        .contains("snapshots", "allowVolumeExpansion");
+        .contains("e2e-fixed", "allowVolumeExpansion");
     assertThat(report.lines()).hasSizeLessThanOrEqualTo(30).allMatch(it -> it.length() <= 100);
   }
 
@@ -282,7 +283,12 @@ class RehearsalIT {
       assertThat(reader.run(command).out())
           .containsPattern("FAILED +Scrub")
           .contains("closed to applications");
-      terminal.type("kubectl apply -f staging\nsetkeeper status -n staging --context prod --wait");
+      // The manifests are those of the last copy, whose volumes were expanded.
+      terminal.type(
+          """
+          sed -i s/21Gi/20Gi/ staging/statefulset.yaml
+          kubectl apply -f staging
+          setkeeper status -n staging --context prod --wait""");
       assertRejects(staging, application);
       assertThat(staging.secret("shop-auth", "password")).isNotEqualTo(administrator);
 

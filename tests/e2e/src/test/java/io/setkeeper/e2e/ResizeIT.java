@@ -2,11 +2,6 @@ package io.setkeeper.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fabric8.kubernetes.api.model.storage.StorageClass;
-import io.fabric8.kubernetes.api.model.storage.StorageClassBuilder;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.dsl.NonDeletingOperation;
-import io.setkeeper.fixture.Target;
 import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Background;
 import io.setkeeper.testkit.Cli;
@@ -39,7 +34,7 @@ class ResizeIT {
 
   @BeforeAll
   void apply() {
-    allowGrowth(true);
+    StorageClasses.write(STORAGE_CLASS, true);
     set =
         TestSet.inNamespace("resize")
             .changingPod(it -> it.setTerminationGracePeriodSeconds(180L))
@@ -97,7 +92,7 @@ class ResizeIT {
   @Tag("long")
   @Order(3)
   void whereVolumesCantGrowTheMembersMoveOntoNewOnesWhichMayBeSmaller() throws Exception {
-    allowGrowth(false);
+    StorageClasses.write(STORAGE_CLASS, false);
     Map<String, Integer> ids = set.ids();
     List<String> pvcs = new Volumes(set).claimUids();
 
@@ -123,28 +118,6 @@ class ResizeIT {
   private void growsUnderItsPods(String size, Scenario growth) throws Exception {
     new Volumes(set)
         .growUnderTheirPods(size, () -> Scenario.underAWriter(set, "volumes of " + size, growth));
-  }
-
-  /** Writes the set's StorageClass, which has the cluster's provisioner. */
-  private static void allowGrowth(boolean mayGrow) {
-    Target target = Target.fromProperties();
-    try (KubernetesClient client = target.client()) {
-      StorageClass present =
-          client.storage().v1().storageClasses().withName(target.storageClass()).get();
-      StorageClass ignored =
-          client
-              .resource(
-                  new StorageClassBuilder()
-                      .withNewMetadata()
-                      .withName(STORAGE_CLASS)
-                      .endMetadata()
-                      .withProvisioner(present.getProvisioner())
-                      .withParameters(present.getParameters())
-                      .withVolumeBindingMode(present.getVolumeBindingMode())
-                      .withAllowVolumeExpansion(mayGrow)
-                      .build())
-              .createOr(NonDeletingOperation::update);
-    }
   }
 
   private static void killWhileItIsReplaced(TestSet set, String former, String... words)

@@ -29,7 +29,7 @@ public final class S3Server implements ObjectStore {
       {"identities": [
         {"name": "writer", "credentials": [{"accessKey": "writer", "secretKey": "SECRET"}],
          "actions": ["Admin", "Read", "List", "Write"]},
-        {"name": "reader", "credentials": [{"accessKey": "reader", "secretKey": "SECRET"}],
+        {"name": "reader", "credentials": [{"accessKey": "reader", "secretKey": "read-SECRET"}],
          "actions": ["Read", "List"]}]}
       """;
 
@@ -160,6 +160,7 @@ public final class S3Server implements ObjectStore {
   public Map<String, String> readOnlyVariables(String bucket) {
     Map<String, String> variables = new HashMap<>(variables(bucket));
     variables.put("AWS_ACCESS_KEY_ID", "reader");
+    variables.put("AWS_SECRET_ACCESS_KEY", "read-" + secret);
     return Map.copyOf(variables);
   }
 
