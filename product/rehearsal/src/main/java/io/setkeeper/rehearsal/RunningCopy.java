@@ -50,12 +50,7 @@ record RunningCopy(
         throw CopyRemoval.notOurs(place, set.name());
       }
     }
-    return new RunningCopy(
-        place,
-        found,
-        at.runtime().access(found.users(), () -> MongodAccess.OPEN),
-        timeout,
-        progress);
+    return new RunningCopy(place, found, at.runtime().ownAccess(found.users()), timeout, progress);
   }
 
   Kube kube() {

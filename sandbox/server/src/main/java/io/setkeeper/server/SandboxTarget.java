@@ -83,6 +83,20 @@ public record SandboxTarget(
   }
 
   @Override
+  public MongodAccess ownAccess(MongoSet set) {
+    MongodAccess ofPods = access(set, () -> MongodAccess.OPEN);
+    if (ofPods.tls().isEmpty()) {
+      return ofPods;
+    }
+    try (Kube kube = ServerProcess.connect(directory, _ -> {})) {
+      MongodAccess ofSecrets =
+          new SidecarSecrets(kube, directory.secrets()).complete(set, MongodAccess.OPEN);
+      return new MongodAccess(
+          ofPods.credentials(), ofSecrets.tls().or(ofPods::tls), ofPods.keyFile());
+    }
+  }
+
+  @Override
   public boolean isLocal() {
     return true;
   }

@@ -12,6 +12,7 @@ import io.setkeeper.testkit.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.bson.Document;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,19 +40,21 @@ class ShardedRehearsalIT {
     try (MongoClient client = MongoClients.create(setkeeper.ok("uri", "--login"))) {
       Orders.of(client).insertOne(new Document("address", "Main Street 1"));
     }
-    setkeeper.ok("backup", "now", "--skip-restore-test");
+    setkeeper.ok("backup", "now");
     Path scrub =
         Files.writeString(
             set.directory().resolve("scrub.js"),
             "db.getSiblingDB('shop').orders.updateMany({}, {$set: {address: 'removed'}})");
 
+    // The script inherits the command's standard input, which must not be the test runner's.
     String said =
-        setkeeper.ok(
-            "rehearse",
-            "--keep",
-            "--into=staging",
-            "--scrub=" + scrub,
-            "--output-dir=" + set.directory().resolve("staging"));
+        new Cli(setkeeper.program(), setkeeper.place(), Duration.ofMinutes(15))
+            .ok(
+                "rehearse",
+                "--keep",
+                "--into=staging",
+                "--scrub=" + scrub,
+                "--output-dir=" + set.directory().resolve("staging"));
 
     System.out.println(said);
     assertThat(said)

@@ -33,6 +33,11 @@ public interface RuntimeTarget {
    */
   MongodAccess access(MongoSet set, Supplier<MongodAccess> given);
 
+  /** The set's own credentials and TLS settings, with files that outlast its pods. */
+  default MongodAccess ownAccess(MongoSet set) {
+    return access(set, () -> MongodAccess.OPEN);
+  }
+
   /** The variables of the user who works on this place. */
   Environment environment();
 
