@@ -25,6 +25,7 @@ import java.io.PrintWriter;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -103,7 +104,7 @@ final class CopyRestore {
         destination,
         source,
         source.stored().request(),
-        Clock.systemDefaultZone(),
+        Clock.system(ZoneId.systemDefault()),
         request.invocation(),
         _ -> List.of());
   }
@@ -122,7 +123,7 @@ final class CopyRestore {
                         it,
                         source.stored().request(),
                         request.invocation(),
-                        Clock.systemDefaultZone()))
+                        Clock.system(ZoneId.systemDefault())))
             .orElseGet(() -> newRestore(Optional.of(at.kube())));
     try (Operation operation = new Operation(() -> new Watched<>(restore, this::checkPods))) {
       driver.run(operation, wording(), RestoreProcedure.POLL_INTERVAL);
