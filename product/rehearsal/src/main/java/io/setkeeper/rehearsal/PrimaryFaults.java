@@ -33,7 +33,6 @@ record PrimaryFaults(RunningCopy copy) {
                       .find(ref)
                       .filter(it -> !Json.uid(it).equals(Json.uid(pod.tree())))
                       .isPresent());
-          return pod.name();
         });
   }
 
@@ -46,19 +45,12 @@ record PrimaryFaults(RunningCopy copy) {
             killInContainer(pod);
           }
           Ref ref = copy.place().ref(Kind.POD, pod.name());
-          copy.await(
-              "mongod in %s is not restarted".formatted(ref),
-              () ->
-                  copy.kube()
-                      .find(ref)
-                      .filter(it -> restarts(new PodObject(it)) != restarts(pod))
-                      .isPresent());
-          return pod.name();
+          copy.await("mongod in %s is not restarted".formatted(ref), () -> hasRestarted(pod));
         });
   }
 
   private interface Fault {
-    String inject(PodObject primary, StatusSnapshot status) throws InterruptedException;
+    void inject(PodObject primary, StatusSnapshot status) throws InterruptedException;
   }
 
   private MongoSet set() {
@@ -78,10 +70,17 @@ record PrimaryFaults(RunningCopy copy) {
           Ref primary = copy.place().ref(Kind.POD, status.status().primary().orElseThrow());
           ObjectNode pod =
               copy.kube().find(primary).filter(copy.place()::owns).orElseThrow(set()::gone);
-          String what = fault.inject(new PodObject(pod), status);
+          fault.inject(new PodObject(pod), status);
           copy.awaitHealthy(copy.timeout());
-          return what;
+          return primary.name();
         });
+  }
+
+  private boolean hasRestarted(PodObject before) {
+    return copy.kube()
+        .find(copy.place().ref(Kind.POD, before.name()))
+        .filter(it -> restarts(new PodObject(it)) != restarts(before))
+        .isPresent();
   }
 
   private int restarts(PodObject pod) {
@@ -115,15 +114,9 @@ record PrimaryFaults(RunningCopy copy) {
                 "-c",
                 KILL);
     // The command may die with mongod's container, before it reports its success.
-    Ref ref = copy.place().ref(Kind.POD, pod.name());
     if (failure.isPresent()
         && !Poll.of(Duration.ofMillis(500), Duration.ofSeconds(10))
-            .until(
-                () ->
-                    copy.kube()
-                        .find(ref)
-                        .filter(it -> restarts(new PodObject(it)) != restarts(pod))
-                        .isPresent())) {
+            .until(() -> hasRestarted(pod))) {
       throw notPossible(
           failure.get(),
           "The step needs get and create on pods/exec in the copy's namespace, and sh in mongod's image");

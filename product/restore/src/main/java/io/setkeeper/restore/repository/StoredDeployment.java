@@ -297,8 +297,8 @@ public record StoredDeployment(
             this::hosts,
             now,
             RestoreRequest.BackupMode.OFF);
-    List<LostSet> all =
-        lost.stream().map(it -> it.beside(existing).without(credentials())).toList();
+    Set<String> secrets = credentials();
+    List<LostSet> all = lost.stream().map(it -> it.beside(existing).without(secrets)).toList();
     RepositorySource source = RepositorySource.of(choice.windows(), choice.cluster(), all, options);
     if (!isLocal) {
       checkScheduling(kube, source, warnings);
