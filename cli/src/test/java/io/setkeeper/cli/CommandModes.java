@@ -51,6 +51,7 @@ final class CommandModes {
           "--join-anyway",
           "--login",
           "--no-backup-first",
+          "--no-faults",
           "--no-image-check",
           "--no-login",
           "--skip-restore-test",

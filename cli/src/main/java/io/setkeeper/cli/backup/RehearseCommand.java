@@ -97,10 +97,16 @@ public final class RehearseCommand implements Callable<Integer>, CommandAfterDas
   private boolean keep;
 
   @Option(
+      names = "--no-faults",
+      description =
+          "With --keep: skips the pod deletion, the crash and the volume expansion. status keeps showing the last full rehearsal.")
+  private boolean noFaults;
+
+  @Option(
       names = "--scrub",
       paramLabel = "SCRIPT",
       description =
-          "Removes personal data before anything else connects: an executable that gets an administrator's MONGODB_URI, or a .js file for mongosh. If it fails, the copy stays closed.")
+          "Removes personal data before anything else connects: an executable that gets an administrator's MONGODB_URI, or a .js file for mongosh. If it fails or changes nothing, the copy stays closed.")
   private Optional<Path> scrub = Optional.empty();
 
   @Option(
@@ -164,7 +170,7 @@ public final class RehearseCommand implements Callable<Integer>, CommandAfterDas
                   at,
                   choice,
                   new RehearsalRequest(
-                      keep, scrub, tests, upgrade, manifests, timeout, invocation));
+                      keep, !noFaults, scrub, tests, upgrade, manifests, timeout, invocation));
             });
   }
 
@@ -185,6 +191,7 @@ public final class RehearseCommand implements Callable<Integer>, CommandAfterDas
         !keep || choice.restore().serviceAccount().isEmpty(),
         "A kept copy must have no cloud identity, so --keep takes no --service-account",
         "Omit it, and set storage keys that may only read");
+    require(keep || !noFaults, "--no-faults needs --keep", "Add --keep, or omit --no-faults");
     require(!yes, "--yes needs --abort", "Omit --yes");
     require(
         upgradeTo.isPresent() || (upgradeImage.isEmpty() && via.isEmpty() && mongod.isEmpty()),

@@ -7,6 +7,7 @@ import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoDatabase;
 import com.mongodb.client.model.Filters;
+import io.setkeeper.core.users.Principal;
 import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
@@ -17,9 +18,11 @@ import io.setkeeper.remote.connect.ConnectReporter;
 import io.setkeeper.remote.connect.ProxyPorts;
 import java.io.PrintWriter;
 import java.io.Writer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.bson.Document;
 
@@ -80,12 +83,19 @@ final class CopyClient implements AutoCloseable {
     return client;
   }
 
-  /** Opens a client of each member, which the caller closes. */
-  List<MongoClient> openMembers() {
-    return new ConnectionString(uri)
-        .getHosts().stream()
-            .map(it -> open("mongodb://%s/?directConnection=true".formatted(it)))
-            .toList();
+  Document admin(Document command) {
+    return client.getDatabase("admin").runCommand(command);
+  }
+
+  /** Asks each member of a replica set directly. */
+  <T> List<T> onMembers(Function<MongoClient, T> query) {
+    List<T> answers = new ArrayList<>();
+    for (String host : new ConnectionString(uri).getHosts()) {
+      try (MongoClient member = open("mongodb://%s/?directConnection=true".formatted(host))) {
+        answers.add(query.apply(member));
+      }
+    }
+    return answers;
   }
 
   /** A database for the rehearsal's own writes, on one of the {@link RunningCopy#dataSets}. */
@@ -99,21 +109,19 @@ final class CopyClient implements AutoCloseable {
               .find(Filters.regex("host", "^" + Pattern.quote(set.setName() + "/")))
               .first();
       String id = shard == null ? set.setName() : shard.getString("_id");
-      var _ =
-          client
-              .getDatabase("admin")
-              .runCommand(new Document("enableSharding", name).append("primaryShard", id));
+      var _ = admin(new Document("enableSharding", name).append("primaryShard", id));
     }
     return client.getDatabase(name);
   }
 
-  /** The connection string of the sidecars' user. */
-  String adminUri() {
+  /** The connection string of the sidecars' user, with the database of a declared one. */
+  String adminUri(Optional<Principal> declared) {
+    String address = declared.map(it -> ClientUri.withDatabase(uri, it.database())).orElse(uri);
     return copy.access()
         .credentials()
         .filter(it -> !it.isCertificate())
-        .map(it -> ClientUri.withCredentials(uri, it))
-        .orElse(uri);
+        .map(it -> ClientUri.withCredentials(address, it))
+        .orElse(address);
   }
 
   /** The connection string of a declared user. */

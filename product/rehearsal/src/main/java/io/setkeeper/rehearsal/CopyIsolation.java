@@ -30,10 +30,6 @@ import tools.jackson.databind.node.ObjectNode;
  * opens it in {@link Annotations#WHEN_OPEN}.
  */
 record CopyIsolation(CopyPlace place) {
-  /** A declared size or retention would keep {@link OplogPurge} from clearing the oplog. */
-  private static final List<String> WITHHELD =
-      List.of(Annotations.USERS, Annotations.OPLOG_SIZE, Annotations.OPLOG_RETENTION);
-
   static final String SHARED_PROCESSES = "shareProcessNamespace";
 
   /** Edits an object in place. */
@@ -44,6 +40,21 @@ record CopyIsolation(CopyPlace place) {
       withhold(object, isolate(object));
     } else if (!isEdited && Meta.kind(object).equals(Kind.NETWORK_POLICY.kind())) {
       withhold(object, close(object));
+    }
+  }
+
+  /** Leaves a restored replica set only its first member. Other objects stay as they are. */
+  static void restoreOneMember(ObjectNode object) {
+    if (!Meta.kind(object).equals(Kind.STATEFUL_SET.kind())) {
+      return;
+    }
+    for (Container container : PodEditor.of(object).pod().initContainers()) {
+      if (container.name().equals(RestoringContainer.NAME)) {
+        Json.with(object, "spec").put("replicas", 1);
+        container.env().stream()
+            .filter(it -> Json.text(it, "name").equals(RestoreProtocol.HOSTS))
+            .forEach(it -> it.put("value", Json.text(it, "value").replaceFirst(",.*", "")));
+      }
     }
   }
 
@@ -68,8 +79,9 @@ record CopyIsolation(CopyPlace place) {
   private ObjectNode isolate(ObjectNode statefulSet) {
     ObjectNode patch = Json.object();
     ObjectNode annotations = Json.with(statefulSet, "metadata", "annotations");
-    for (String key : WITHHELD.stream().filter(annotations::has).toList()) {
-      Json.with(patch, "metadata", "annotations").set(key, annotations.remove(key));
+    if (annotations.has(Annotations.USERS)) {
+      Json.with(patch, "metadata", "annotations")
+          .set(Annotations.USERS, annotations.remove(Annotations.USERS));
     }
     PodEditor pod = PodEditor.of(statefulSet);
     place.mark(pod.template());

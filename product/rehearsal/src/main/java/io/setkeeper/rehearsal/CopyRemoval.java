@@ -137,7 +137,7 @@ record CopyRemoval(Kube kube, CopyPlace place, List<String> statefulSets) {
         .forEach(it -> delete(Kind.SECRET, it));
   }
 
-  private List<JsonNode> own(Kind kind) {
+  List<JsonNode> own(Kind kind) {
     // The restore leaves out a PodDisruptionBudget that the user may not list.
     Supplier<List<JsonNode>> list =
         () ->
@@ -150,15 +150,20 @@ record CopyRemoval(Kube kube, CopyPlace place, List<String> statefulSets) {
   /** Returns how many there were. */
   private int deleteAll(Kind kind) {
     List<JsonNode> all = own(kind);
-    all.forEach(it -> delete(kind, it));
+    // No pod needs a grace period, because its data goes too.
+    all.forEach(it -> delete(kind, it, kind == Kind.POD));
     return all.size();
   }
 
-  /** No pod needs a grace period, because its data goes too. */
-  private void delete(Kind kind, JsonNode object) {
+  /** Deletes an object, unless it is gone or has been replaced. */
+  void delete(Kind kind, JsonNode object) {
+    delete(kind, object, false);
+  }
+
+  private void delete(Kind kind, JsonNode object, boolean isImmediate) {
     Ref ref = place.ref(kind, Json.name(object));
     try {
-      if (kind == Kind.POD) {
+      if (isImmediate) {
         kube.deleteNow(ref, object);
       } else if (!Json.terminating(object)) {
         kube.deleteIfSame(ref.path(), object);
@@ -170,7 +175,7 @@ record CopyRemoval(Kube kube, CopyPlace place, List<String> statefulSets) {
     }
   }
 
-  private List<String> retainedVolumes() {
+  List<String> retainedVolumes() {
     return own(Kind.PERSISTENT_VOLUME_CLAIM).stream()
         .filter(this::isRetained)
         .flatMap(it -> Fields.optional(it, "spec", "volumeName").stream())

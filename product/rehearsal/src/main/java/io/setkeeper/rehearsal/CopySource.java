@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -37,13 +38,15 @@ import tools.jackson.databind.node.ObjectNode;
  * @param stored its request names the copy's namespace
  * @param original the running deployment, if this Kubernetes cluster has it
  * @param usesAnyNode whether the pods have lost the rules that spread them
+ * @param isScrubbed whether each replica set is restored with one member, for a {@link Scrub}
  */
 record CopySource(
     CopyPlace place,
     StoredDeployment stored,
     RepositorySource rebuilt,
     Optional<MongoDeployment> original,
-    boolean usesAnyNode)
+    boolean usesAnyNode,
+    boolean isScrubbed)
     implements RestoreSource {
   @Override
   public MongoSet set() {
@@ -80,6 +83,9 @@ record CopySource(
   @Override
   public void adapt(ObjectNode object) {
     new CopyIsolation(place).apply(object);
+    if (isScrubbed) {
+      CopyIsolation.restoreOneMember(object);
+    }
   }
 
   /** All StatefulSets, with the routers last. */
@@ -101,6 +107,13 @@ record CopySource(
     return part.template().member().isPresent()
         ? stored.request().members(part.statefulSet())
         : Math.max(1, part.set().replicas());
+  }
+
+  /** The number of members that each replica set of the copy gets, by its StatefulSet's name. */
+  Map<String, Integer> members() {
+    return rebuilt.sets().stream()
+        .map(RebuiltSet::original)
+        .collect(Collectors.toMap(it -> it.set().name(), this::pods));
   }
 
   Instant time() {

@@ -11,6 +11,7 @@ import io.setkeeper.manifests.pod.BackupIdentity;
 import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.manifests.template.SidecarContract;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.DeploymentSelector;
@@ -21,6 +22,7 @@ import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.PrivateDirectory;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.restore.common.LeakedCredentials;
+import io.setkeeper.restore.common.Original;
 import io.setkeeper.restore.repository.OwnRepository;
 import io.setkeeper.restore.repository.RebuiltSet;
 import io.setkeeper.restore.repository.RepositorySecret;
@@ -154,7 +156,13 @@ record CopySourceReader(
     rebuilt.leftOut(isLocal).ifPresent(notes);
     rebuilt.sets().stream().limit(1).forEach(CopySourceReader::checkNewCredentials);
     CopySource source =
-        new CopySource(place, stored, rebuilt, original, choice.overrides().anyNode());
+        new CopySource(
+            place,
+            stored,
+            rebuilt,
+            original,
+            choice.overrides().anyNode(),
+            request.scrub().isPresent());
     checkNoForeignObjects(source);
     noteGivenSecrets(source);
     if (request.keep()
@@ -165,7 +173,20 @@ record CopySourceReader(
               .formatted(place.source()),
           "Enable it first: setkeeper auth on");
     }
+    if (request.scrub().isPresent()) {
+      rebuilt.sets().forEach(it -> checkCanGrow(it.original()));
+    }
     return source;
+  }
+
+  private static void checkCanGrow(Original set) {
+    if (!set.sidecarsAddMembers()) {
+      throw new CommandException(
+          "The sidecars of %s have no key file, so they can't add the members that get the scrubbed data"
+              .formatted(set.set().name()),
+          "Give them the variable %s: docs/security/authentication.md"
+              .formatted(SidecarContract.KEY_FILE));
+    }
   }
 
   private StoredDeployment readRepository(

@@ -10,13 +10,12 @@ import io.setkeeper.mongodb.UserPasswords;
 import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.connect.ChildProcess;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The steps that work on a copy's users and data. Used by one thread. */
+/** The steps that change a copy's passwords, and run the user's tests. Used by one thread. */
 final class DataSteps {
   private final RehearsalRequest request;
   private Optional<Credentials> application = Optional.empty();
@@ -46,20 +45,6 @@ final class DataSteps {
     return StepReport.passed("new keys, and new passwords for " + Plural.of(users + 1, "user"));
   }
 
-  StepReport scrub(RunningCopy copy) throws InterruptedException {
-    Path script = request.scrub().orElseThrow();
-    try (CopyClient client = CopyClient.open(copy, copy.deployment())) {
-      int code = run(request.scrubCommand(), client.adminUri());
-      if (code != 0) {
-        return StepReport.failed(
-            "%s exited with %d".formatted(script, code),
-            "Correct the script, and run the same command again");
-      }
-      new OplogPurge(copy, client).run();
-    }
-    return StepReport.passed("ran %s, and cleared the oplog".formatted(script));
-  }
-
   /**
    * Runs the user's tests.
    *
@@ -68,38 +53,43 @@ final class DataSteps {
   StepReport test(RunningCopy copy, String remedy) throws InterruptedException {
     try (CopyClient client = CopyClient.open(copy, copy.deployment())) {
       application = application.or(() -> admitApplication(copy, client));
-      int code = run(request.tests(), application.map(client::uriOf).orElseGet(client::adminUri));
+      String uri = application.map(client::uriOf).orElseGet(() -> client.adminUri(firstUser(copy)));
+      int code;
+      try (ChildProcess child = start(request.tests(), uri)) {
+        code = child.await();
+      }
       String detail = "%s exited with %d".formatted(request.tests().getFirst(), code);
       return code == 0 ? StepReport.passed(detail) : StepReport.failed(detail, remedy);
     }
   }
 
+  /** The user that the copy declares first once it is open. */
+  static Optional<Principal> firstUser(RunningCopy copy) {
+    MongoSet set = copy.deployment().users();
+    return CopyIsolation.users(copy.statefulSet(set)).stream()
+        .filter(_ -> set.requiresAuth())
+        .findFirst()
+        .flatMap(it -> copy.kube().find(copy.place().ref(Kind.SECRET, it)))
+        .map(it -> Declarations.user(it).principal());
+  }
+
   /** The first declared user, with a password that only this command knows. */
   private static Optional<Credentials> admitApplication(RunningCopy copy, CopyClient client) {
-    MongoSet set = copy.deployment().users();
-    Optional<Principal> user =
-        CopyIsolation.users(copy.statefulSet(set)).stream()
-            .filter(_ -> set.requiresAuth())
-            .findFirst()
-            .flatMap(it -> copy.kube().find(copy.place().ref(Kind.SECRET, it)))
-            .map(it -> Declarations.user(it).principal());
-    return user.map(
-        it ->
-            new Credentials(
-                it.name(),
-                new UserPasswords(client.client()).replace(it),
-                it.database(),
-                Optional.empty()));
+    return firstUser(copy)
+        .map(
+            it ->
+                new Credentials(
+                    it.name(),
+                    new UserPasswords(client.client()).replace(it),
+                    it.database(),
+                    Optional.empty()));
   }
 
   /** The command's output goes to standard error, because the report may be JSON. */
-  private static int run(List<String> command, String uri) throws InterruptedException {
+  static ChildProcess start(List<String> command, String uri) {
     List<String> redirected =
         Stream.concat(Stream.of("/bin/sh", "-c", "exec \"$@\" >&2", "sh"), command.stream())
             .toList();
-    try (ChildProcess child =
-        ChildProcess.start(redirected, Map.of(ChildProcess.VARIABLE, uri), () -> {})) {
-      return child.await();
-    }
+    return ChildProcess.start(redirected, Map.of(ChildProcess.VARIABLE, uri), () -> {});
   }
 }

@@ -295,7 +295,13 @@ public final class Rehearsal {
       case RESTORE -> restore(driver);
       case RECOVERY_TIME -> compareRecoveryTime();
       case CREDENTIALS -> data.replacePasswords(copy());
-      case SCRUB -> data.scrub(copy());
+      case SCRUB ->
+          new Scrub(
+                  new ScrubScript(request.scrub().orElseThrow()),
+                  this::copy,
+                  source.members(),
+                  state)
+              .run();
       case TESTS_BEFORE ->
           data.test(
               copy(),
@@ -380,7 +386,7 @@ public final class Rehearsal {
             .map(
                 "They passed before the upgrade. Adapt the application to MongoDB %s before you upgrade the original"
                     ::formatted)
-            .orElse("They passed before the faults. Read their output");
+            .orElse("They passed the first time. Read their output");
     return data.test(copy(), hasPassed(RehearsalStep.TESTS_BEFORE) ? remedy : "Read their output");
   }
 
@@ -425,7 +431,12 @@ public final class Rehearsal {
           "The copy stays in namespace %s%s. To remove it: %s --yes"
               .formatted(place.namespace(), isClosed ? ", closed to applications" : "", abort));
     }
-    source.original().flatMap(this::record).ifPresent(closing::add);
+    // Without the faults, a pass says less than the result that it would replace.
+    source
+        .original()
+        .filter(_ -> request.withFaults())
+        .flatMap(this::record)
+        .ifPresent(closing::add);
     if (stays || isLeft || state.is(Flag.OPENED)) {
       state.set(Flag.FINISHED, true).save();
     } else {

@@ -99,7 +99,8 @@ public final class RehearsalPlan {
       case RESTORE -> restoreTime.orElse(Duration.ZERO);
       case RECOVERY_TIME, CREDENTIALS, SPREADING, TESTS_BEFORE, TESTS_AFTER -> Duration.ZERO;
       case UPGRADE, OPENING -> RESTART.multipliedBy(pods());
-      case SCRUB, NETWORK_POLICY, POD_DELETION, CRASH, VOLUME_EXPANSION, REMOVAL -> STEP;
+      case SCRUB -> restoreTime.orElse(Duration.ZERO).plus(RESTART).multipliedBy(2);
+      case NETWORK_POLICY, POD_DELETION, CRASH, VOLUME_EXPANSION, REMOVAL -> STEP;
     };
   }
 
@@ -112,8 +113,14 @@ public final class RehearsalPlan {
             .formatted(place.source(), place.sourceNamespace(), place.namespace()));
     lines.add("Pods: %d, which request %s".formatted(pods(), requests()));
     lines.add(
-        "Volumes: %d, with %s. The expansion adds 1Gi for each member of one set"
-            .formatted(volumes().size(), Quantity.of(storage())));
+        "Volumes: %d, with %s%s%s"
+            .formatted(
+                volumes().size(),
+                Quantity.of(storage()),
+                request.withFaults() ? ". The expansion adds 1Gi for each member of one set" : "",
+                request.scrub().isPresent() && source.members().containsValue(1)
+                    ? ". During the scrub, each replica set has a second pod and volume"
+                    : ""));
     lines.add(
         "Time: about %s%s%s"
             .formatted(
@@ -123,13 +130,14 @@ public final class RehearsalPlan {
                     ? ""
                     : ", plus your commands"));
     if (replacesCopy) {
-      lines.add("The present copy is deleted first, with its data. Its Secrets stay.");
+      lines.add(
+          "The present copy is deleted first, with its data. The Secrets of its declared users stay.");
     }
     lines.add(
         "Whoever may read Secrets, create pods or run commands in pods in namespace %s can see the original data%s, and the repository's password and keys during the restore."
             .formatted(
                 place.namespace(),
-                request.scrub().isPresent() ? " until your script has finished" : ""));
+                request.scrub().isPresent() ? " until the scrub has finished" : ""));
     return lines;
   }
 

@@ -75,6 +75,7 @@ public final class RehearsalReport {
     List<String> lines =
         new ArrayList<>(List.of((row + (fits ? report.detail() : "")).stripTrailing()));
     lines.addAll(wrapped(fits ? "" : report.detail()));
+    ScriptChanges.lines(report).forEach(it -> lines.add(INDENT + it));
     lines.addAll(wrapped(report.remedy()));
     return lines;
   }

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
  * What a user wants to have rehearsed.
  *
  * @param keep whether the copy stays, and opens to applications
+ * @param withFaults whether it tests the faults and the expansion
  * @param scrub the script that removes personal data
  * @param tests the user's command; empty if there is none
  * @param manifests the directory for the manifests of a kept copy, if the user has named one
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
  */
 public record RehearsalRequest(
     boolean keep,
+    boolean withFaults,
     Optional<Path> scrub,
     List<String> tests,
     Optional<UpgradeRequest> upgrade,
@@ -36,6 +38,7 @@ public record RehearsalRequest(
       case SCRUB -> scrub.isPresent();
       case TESTS_BEFORE, TESTS_AFTER -> !tests.isEmpty();
       case UPGRADE -> upgrade.isPresent();
+      case POD_DELETION, CRASH, VOLUME_EXPANSION -> withFaults;
       case OPENING -> keep;
       case REMOVAL -> !keep;
       default -> true;
@@ -45,20 +48,5 @@ public record RehearsalRequest(
   /** The version of the upgrade, as the user has typed it. */
   Optional<String> version() {
     return upgrade.flatMap(UpgradeRequest::target).map(TargetVersion::tag);
-  }
-
-  /** The command that runs the script. A file that ends with {@code .js} is for mongosh. */
-  public List<String> scrubCommand() {
-    String file = scrub.orElseThrow().toAbsolutePath().toString();
-    return file.endsWith(".js")
-        ? List.of(
-            "mongosh",
-            "--nodb",
-            "--quiet",
-            "--eval",
-            "void (db = connect(process.env.MONGODB_URI))",
-            "--file",
-            file)
-        : List.of(file);
   }
 }

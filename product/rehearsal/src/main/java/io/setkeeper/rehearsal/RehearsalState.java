@@ -28,6 +28,7 @@ final class RehearsalState {
   private static final String KEY = "rehearsal.json";
   private static final String PROCESS = "process";
   private static final String STEPS = "steps";
+  private static final String SCRUB = "scrub";
 
   /** What a rehearsal has to remember. The names are stored. */
   enum Flag {
@@ -168,12 +169,18 @@ final class RehearsalState {
   void beginRestore(List<String> names, Instant time) {
     List<String> all = Stream.concat(statefulSets().stream(), names.stream()).distinct().toList();
     all.forEach(json.putArray("statefulSets")::add);
-    json.put("restoredTo", time.toString());
+    json.put("restoredTo", time.toString()).remove(SCRUB);
     set(Flag.INTERRUPTED, false).save();
   }
 
-  /** Stores the result of a step. */
+  /** What an unfinished {@link Scrub} has done, for the next {@link #save}. */
+  ObjectNode scrubProgress() {
+    return Json.with(json, SCRUB);
+  }
+
+  /** Stores the result of a step, in place of its progress. */
   void add(StepReport report) {
+    json.remove(SCRUB);
     Json.list(json, STEPS).add(report.json());
     save();
   }

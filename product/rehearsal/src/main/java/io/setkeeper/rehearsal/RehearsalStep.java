@@ -10,7 +10,7 @@ enum RehearsalStep {
   RESTORE("Restore", "Restore the backup from the repository, with new keys and passwords"),
   RECOVERY_TIME("Recovery time", "Compare the time of the restore with the target"),
   CREDENTIALS("Credentials", "Make sure that no password of the original works"),
-  SCRUB("Scrub", "Run your script, and clear the oplog"),
+  SCRUB("Scrub", "Run your script on one member, and copy the result to new volumes"),
   TESTS_BEFORE("Your tests, before", "Run your tests"),
   SPREADING("Spreading", "Check that the members are spread over nodes and zones"),
   NETWORK_POLICY("NetworkPolicy", "Connect from a pod that the NetworkPolicy should reject"),

@@ -31,6 +31,11 @@ record StepReport(ObjectNode json) {
     return of(PASSED, detail, "");
   }
 
+  /** A step that has passed, and leaves the user something to do. */
+  static StepReport passed(String detail, String remedy) {
+    return of(PASSED, detail, remedy);
+  }
+
   static StepReport failed(String cause, String remedy) {
     return of(FAILED, cause, remedy);
   }

@@ -6,8 +6,8 @@ import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.repository.RestoreProtocol;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -57,14 +57,23 @@ class CopyIsolationTest {
   }
 
   @Test
-  void theUsersAndTheOplogSettingsAreDeclaredOnlyWhenItOpens() {
+  void theUsersAreDeclaredOnlyWhenItOpens() {
     assertThat(Fields.strings(isolated(statefulSet), "metadata", "annotations"))
-        .containsOnlyKeys(Annotations.WHEN_OPEN);
+        .containsOnlyKeys(Annotations.WHEN_OPEN, Annotations.OPLOG_SIZE);
     assertThat(CopyIsolation.users(statefulSet)).containsExactly("shop-app");
-    assertThat(
-            Meta.annotation(
-                CopyIsolation.opening(statefulSet).orElseThrow(), Annotations.OPLOG_SIZE))
-        .isEqualTo("9Gi");
+  }
+
+  @Test
+  void aScrubbedCopyIsRestoredWithItsFirstMember() {
+    ObjectNode restore = (ObjectNode) statefulSet.at("/spec/template/spec/initContainers/0");
+    PodEditor.env(restore)
+        .put(PodEditor.variable(RestoreProtocol.HOSTS, "shop-0:1,shop-1:1,shop-2:1"));
+    Json.with(statefulSet, "spec").put("replicas", 3);
+
+    CopyIsolation.restoreOneMember(statefulSet);
+
+    assertThat(new StatefulSetObject(statefulSet).replicas()).isOne();
+    assertThat(statefulSet.toString()).contains("shop-0:1").doesNotContain("shop-1");
   }
 
   @Test

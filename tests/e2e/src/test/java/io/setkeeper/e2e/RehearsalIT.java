@@ -4,10 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.mongodb.MongoCredential;
+import com.mongodb.MongoException;
 import com.mongodb.MongoSecurityException;
+import com.mongodb.WriteConcern;
+import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoCollection;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.setkeeper.fixture.Mongods;
 import io.setkeeper.fixture.Node;
+import io.setkeeper.fixture.PersonalData;
+import io.setkeeper.fixture.Seen;
 import io.setkeeper.fixture.Target;
 import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Need;
@@ -16,12 +22,16 @@ import io.setkeeper.testkit.Run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.bson.BsonTimestamp;
 import org.bson.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -62,19 +72,25 @@ class RehearsalIT {
   private final List<String> versions =
       target.releaseImages().stream().map(it -> it.replaceFirst(".*:", "")).toList();
   private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+  private Nodes nodes;
   private Bucket bucket;
   private ReferenceSet shop;
   private Terminal terminal;
 
   @BeforeAll
   void theReferenceSetRunsTheFormerVersion() throws IOException {
-    var _ = open(Nodes.up());
+    nodes = open(Nodes.up());
     bucket = open(new Bucket(node, directory));
     Target former = target.withMongod(target.releaseImages().getFirst());
     shop = ReferenceSet.of(open(TestSet.in(former, "rehearsed", "shop")));
     Terminal outside = Terminal.open(shop.members(), directory);
     new Installation.Created(
-            outside, bucket, "--memory 1Gi --storage-class " + DiskFault.STORAGE_CLASS)
+            outside,
+            bucket,
+            "--memory 1Gi --storage-class " + DiskFault.STORAGE_CLASS,
+            // grep must find what the files have.
+            List.of(
+                "--wiredTigerCollectionBlockCompressor=none", "--wiredTigerJournalCompressor=none"))
         .install(former);
     outside.type("setkeeper status -n shop --context prod --wait --timeout 10m");
     // The bucket has the address of the Secret only in the cluster's network.
@@ -248,25 +264,40 @@ class RehearsalIT {
     try (TestSet members = TestSet.existing(target, "staging", "shop")) {
       ReferenceSet staging = ReferenceSet.of(members);
       Terminal reader = terminal.with(bucket.forReading());
-      String command = PAGE.command("--keep") + " --replicas 1";
+      String command = PAGE.command("--keep");
+      BsonTimestamp before = writePersonalData();
+      long people = shop.database("shop").getCollection("people").countDocuments();
+      // The restored member's profiler gets the marker too, whichever member was backed up.
       Path script =
-          Files.writeString(directory.resolve("scrub.js"), PAGE.block("js", "updateMany"));
+          Files.writeString(
+              directory.resolve("scrub.js"),
+              PAGE.block("js", "updateMany")
+                  + """
+
+                  db.setProfilingLevel(2)
+                  db.people.findOne({mail: 'ann@%s'})
+                  print('The script has run')
+                  sleep(3000)
+                  """
+                      .formatted(PersonalData.MARKER));
       assertThat(terminal.with(bucket.forWriting()).run(command).err())
           .contains("the set's own, which can write");
 
-      System.out.println(reader.run(command).succeeded().out());
+      reader.command(command).killAt("The script has run");
+      reader.command(command).killAt("Deleting the volumes that had the original data");
+      Run resumed = reader.run(command).succeeded();
 
+      System.out.println(resumed.all());
+      assertThat(resumed.err()).doesNotContain("The script has run");
+      assertThat(resumed.out())
+          .contains("shop.orders: 1 updated", "shop.people: %,d updated".formatted(people))
+          .containsPattern("passed +Crash");
+      assertThat(members.pods()).hasSize(3).allSatisfy(it -> assertScrubbed(staging, it, before));
       var binding = staging.binding();
       MongoCredential application =
           MongoCredential.createCredential(
               "shop-app", "shop", staging.secret("shop-app-connection", "password").toCharArray());
       assertThat(read(staging, application)).doesNotContainKey("address");
-      assertThat(
-              staging
-                  .database("local")
-                  .getCollection("oplog.rs")
-                  .countDocuments(new Document("o.address", "Main Street 1")))
-          .isZero();
       assertRejects(staging, UNDECLARED);
       assertRejects(
           staging,
@@ -279,9 +310,10 @@ class RehearsalIT {
           .doesNotContain("RESTIC_");
 
       String administrator = staging.secret("shop-auth", "password");
-      Files.writeString(script, "throw new Error('a mistake')");
-      assertThat(reader.run(command).out())
-          .containsPattern("FAILED +Scrub")
+      String refresh = PAGE.command("--no-faults") + " --replicas 1";
+      Files.writeString(script, "db.orders.deleteMany({}); throw new Error('a mistake')");
+      assertThat(reader.run(refresh).out())
+          .containsPattern("FAILED +Scrub .* exited with 1\n +shop.orders: 1 deleted")
           .contains("closed to applications");
       // The manifests are those of the last copy, whose volumes were expanded.
       terminal.type(
@@ -293,11 +325,73 @@ class RehearsalIT {
       assertThat(staging.secret("shop-auth", "password")).isNotEqualTo(administrator);
 
       Files.writeString(script, PAGE.block("js", "updateMany"));
-      reader.type(command);
+      assertThat(reader.run(refresh).succeeded().out()).doesNotContain("Crash", "expansion");
+      assertThat(members.pvcs()).hasSize(1);
+      assertScrubbed(staging, members.pod("shop-0"), before);
       assertThat(staging.binding()).isEqualTo(binding);
       assertThat(read(staging, application)).doesNotContainKey("address");
       assertThat(orders(shop).find().first()).containsKey("address");
     }
+  }
+
+  /** Returns a cluster time at which the data has the marker. A rollback saves it in files, too. */
+  private BsonTimestamp writePersonalData() {
+    Pod primary = shop.members().pod(shop.members().primary());
+    MongoClient client = shop.members().mongods().client(primary);
+    BsonTimestamp time = PersonalData.write(client);
+    MongoCollection<Document> people =
+        client.getDatabase("shop").getCollection("people").withWriteConcern(WriteConcern.W1);
+    var _ = CompletableFuture.runAsync(() -> nodes.cut(nodes.nodeOf(primary), Nodes.Cut.NODES));
+    assertThatThrownBy(
+            () ->
+                TestSet.patiently("the primary's step-down")
+                    .pollDelay(Duration.ZERO)
+                    .pollInterval(Duration.ofMillis(50))
+                    .dontCatchUncaughtExceptions()
+                    .until(
+                        () ->
+                            !people
+                                .insertOne(PersonalData.person(UUID.randomUUID().toString()))
+                                .wasAcknowledged()))
+        .isInstanceOf(MongoException.class);
+    TestSet.patiently("another primary")
+        .until(
+            () ->
+                shop.members().pods().stream()
+                    .flatMap(it -> shop.members().mongods().ask(it).stream())
+                    .anyMatch(Seen::writable));
+    nodes.heal(nodes.nodeOf(primary));
+    TestSet.patiently("the rollback")
+        .until(() -> search(shop, primary, "/data/db/rollback").contains(PersonalData.MARKER));
+    terminal.type(
+        """
+        setkeeper status -n shop --context prod --wait
+        setkeeper backup now -n shop --context prod""");
+    shop.awaitArchive(Instant.now().plusSeconds(1));
+    return time;
+  }
+
+  private void assertScrubbed(ReferenceSet set, Pod member, BsonTimestamp before) {
+    MongoClient administrator = set.members().mongods().client(member);
+    assertThat(PersonalData.find(administrator)).isEmpty();
+    assertThat(PersonalData.readAt(administrator, before)).doesNotContain(PersonalData.MARKER);
+    assertThat(search(set, member, "/data/db")).containsExactly(PersonalData.KEPT);
+  }
+
+  /** Which of the two values the files in a directory of a member have. Its image has no grep. */
+  private List<String> search(ReferenceSet set, Pod member, String path) {
+    return terminal
+        .run(
+            "{ kubectl exec %s -c mongo --namespace=%s -- find %s -type f -exec cat {} + || true; } | grep -aoF -e %s -e %s | sort -u"
+                .formatted(
+                    member.getMetadata().getName(),
+                    set.members().namespace(),
+                    path,
+                    PersonalData.MARKER,
+                    PersonalData.KEPT))
+        .out()
+        .lines()
+        .toList();
   }
 
   private static Document read(ReferenceSet set, MongoCredential user) {

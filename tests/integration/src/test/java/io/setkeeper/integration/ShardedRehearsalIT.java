@@ -1,18 +1,28 @@
 package io.setkeeper.integration;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
-import io.setkeeper.fixture.Orders;
+import com.mongodb.client.MongoDatabase;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.setkeeper.fixture.PersonalData;
 import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
+import io.setkeeper.testkit.Run;
+import io.setkeeper.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.bson.Document;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,6 +39,10 @@ class ShardedRehearsalIT {
     Cli setkeeper = set.cli();
     Path files = set.directory().resolve("shop");
     setkeeper.bare().ok("create", "shop", "--shards=2", "--routers=1", "-o", files.toString());
+    // grep must find what the files have.
+    new Shell(setkeeper, files)
+        .ok(
+            "sed -i -E 's/^( +- )\"?--replSet/\\1--wiredTigerCollectionBlockCompressor=none\\n&/' *.yaml");
     setkeeper.up(
         "-f",
         files.resolve("private/secrets.yaml").toString(),
@@ -37,14 +51,22 @@ class ShardedRehearsalIT {
         "--backup",
         set.backups().repository().toString());
     setkeeper.ok("status", "--wait", "--timeout=2m");
-    try (MongoClient client = MongoClients.create(setkeeper.ok("uri", "--login"))) {
-      Orders.of(client).insertOne(new Document("address", "Main Street 1"));
+    try (MongoClient client = administrator("default")) {
+      shardByMail(client);
+      assertThat(PersonalData.find(client)).contains("config.chunks", "config.changelog");
     }
     setkeeper.ok("backup", "now");
     Path scrub =
         Files.writeString(
             set.directory().resolve("scrub.js"),
-            "db.getSiblingDB('shop').orders.updateMany({}, {$set: {address: 'removed'}})");
+            """
+            use shop
+            for (const people of [db.people, db.hashed]) {
+              const all = people.find().toArray()
+              people.deleteMany({})
+              people.insertMany(all.filter(it => it._id != 'dan').map(it => ({...it, mail: it._id + '@removed'})))
+            }
+            """);
 
     // The script inherits the command's standard input, which must not be the test runner's.
     String said =
@@ -62,15 +84,66 @@ class ShardedRehearsalIT {
         .containsPattern("passed +Pod deletion .* shop-shard-0-")
         .containsPattern("passed +Crash .* shop-shard-0-")
         .containsPattern("passed +Volume expansion");
-    try (MongoClient copy = MongoClients.create(setkeeper.ok("uri", "--login", "-n", "staging"));
-        MongoClient original =
-            MongoClients.create(setkeeper.ok("uri", "--login", "-n", "default"))) {
-      assertThat(Orders.of(copy).distinct("address", String.class)).containsExactly("removed");
-      assertThat(Orders.of(original).distinct("address", String.class))
-          .containsExactly("Main Street 1");
+    assertThat(said).contains("shop.people: 4 inserted, 5 deleted");
+    try (MongoClient copy = administrator("staging");
+        MongoClient original = administrator("default")) {
+      for (String collection : List.of("people", "hashed")) {
+        assertThat(
+                copy.getDatabase("shop").getCollection(collection).distinct("mail", String.class))
+            .containsExactlyInAnyOrder("ann@removed", "bob@removed", "cat@removed", "eve@removed");
+      }
+      assertThat(PersonalData.find(copy)).isEmpty();
+      assertThat(copy.getDatabase("admin").runCommand(new Document("balancerStatus", 1)))
+          .containsEntry("mode", "full");
+      assertThat(PersonalData.find(original)).contains("shop.people");
     }
+    Shell volumes = new Shell(setkeeper, setkeeper.state().resolve("volumes/staging"));
+    assertThat(volumes.ok("grep -rlF %s .".formatted(PersonalData.KEPT))).contains("/collection-");
+    assertThat(volumes.run("grep -rlF %s .".formatted(PersonalData.MARKER)))
+        .extracting(Run::exitCode, Run::out)
+        .containsExactly(1, "");
     assertThat(setkeeper.ok("status", "-n", "default")).contains("Last rehearsal: passed");
     setkeeper.ok("rehearse", "--abort", "--into=staging", "--yes");
     assertThat(set.client().pods().inNamespace("staging").list().getItems()).isEmpty();
+  }
+
+  private MongoClient administrator(String namespace) {
+    Secret auth = set.client().secrets().inNamespace(namespace).withName("shop-auth").require();
+    String password = new String(Base64.getDecoder().decode(auth.getData().get("password")), UTF_8);
+    return MongoClients.create(
+        set.cli()
+            .with(Map.of("MONGODB_USERNAME", "setkeeper", "MONGODB_PASSWORD", password))
+            .ok("uri", "--login", "-n", namespace));
+  }
+
+  /** Each address is a chunk's bound. Two migrations leave orphaned documents behind. */
+  private static void shardByMail(MongoClient router) {
+    MongoDatabase admin = router.getDatabase("admin");
+    MongoDatabase shop = router.getDatabase("shop");
+    List<String> shards =
+        router
+            .getDatabase("config")
+            .getCollection("shards")
+            .distinct("_id", String.class)
+            .into(new ArrayList<>());
+    admin.runCommand(
+        new Document("enableSharding", "shop").append("primaryShard", shards.getFirst()));
+    admin.runCommand(Document.parse("{shardCollection: 'shop.hashed', key: {mail: 'hashed'}}"));
+    List<Document> people =
+        Stream.of("ann", "bob", "cat", "dan", "eve").map(PersonalData::person).toList();
+    shop.getCollection("people").insertMany(people);
+    shop.getCollection("hashed").insertMany(people);
+    shop.getCollection("people").createIndex(Document.parse("{mail: 1, site: -1}"));
+    admin.runCommand(Document.parse("{shardCollection: 'shop.people', key: {mail: 1}}"));
+    for (Document person : people) {
+      Document key = new Document("mail", person.get("mail"));
+      admin.runCommand(new Document("split", "shop.people").append("middle", key));
+    }
+    for (Document person : List.of(people.get(1), people.get(3))) {
+      admin.runCommand(
+          new Document("moveChunk", "shop.people")
+              .append("find", new Document("mail", person.get("mail")))
+              .append("to", shards.getLast()));
+    }
   }
 }

@@ -10,6 +10,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,6 +77,11 @@ public final class ChildProcess implements AutoCloseable {
   /** Waits until the command ends, and returns its exit code. */
   public int await() throws InterruptedException {
     return process.waitFor();
+  }
+
+  /** Waits for at most this time, and returns whether the command has ended. */
+  public boolean exitsWithin(Duration time) throws InterruptedException {
+    return process.waitFor(time);
   }
 
   /** Ends the care for the command. Call it when nothing that the command needed is open. */

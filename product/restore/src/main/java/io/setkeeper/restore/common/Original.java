@@ -11,6 +11,7 @@ import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.manifests.template.SidecarContract;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.MongoSet;
@@ -46,6 +47,12 @@ public record Original(
 
   public Original(MongoSet set, ObjectNode statefulSet, List<Manifest> around) {
     this(set, statefulSet, around, Optional.empty());
+  }
+
+  /** With authentication, sidecars without the key file can't see that a new mongod is empty. */
+  public boolean sidecarsAddMembers() {
+    return !set.requiresAuth()
+        || template().sidecars().stream().allMatch(it -> it.hasVariable(SidecarContract.KEY_FILE));
   }
 
   /**

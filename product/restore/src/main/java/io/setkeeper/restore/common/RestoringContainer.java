@@ -109,16 +109,9 @@ public record RestoringContainer(Original from, RestoreRequest request, String n
         .collect(Collectors.joining(","));
   }
 
-  /**
-   * The members that the config must list from the start. With authentication, sidecars without the
-   * key file can't see that a new mongod is empty, so they never add it.
-   */
+  /** The members that the config must list from the start. */
   private String furtherMembers() {
-    boolean areAdded =
-        !from.set().requiresAuth()
-            || from.template().sidecars().stream()
-                .allMatch(it -> it.hasVariable(SidecarContract.KEY_FILE));
-    return IntStream.range(1, areAdded ? 1 : request.members(from.statefulSet()))
+    return IntStream.range(1, from.sidecarsAddMembers() ? 1 : request.members(from.statefulSet()))
         .mapToObj(this::host)
         .collect(Collectors.joining(","));
   }
