@@ -310,7 +310,7 @@ public final class Growth {
     String namespace = set.namespace() + "-restored";
     // With "latest", the time would include a wait of up to a minute for the archive.
     String[] command = {
-      "restore", "--to=" + backups.archived(), "--replicas=1", "--into", namespace
+      "restore", "--to=" + backups.archived(), "--replicas=1", "--backups=off", "--into", namespace
     };
     try {
       Footprint.during(

@@ -257,6 +257,7 @@ public final class Recovery {
               "restore",
               "--to=" + target,
               "--replicas=" + members,
+              "--backups=off",
               "--into",
               namespace);
       wholeRestore = seconds;

@@ -48,7 +48,13 @@ final class Restores {
     Harness.Deed command =
         () -> {
           String said =
-              set.setkeeper("restore", "--to=" + second, "--replicas=1", "--into", namespace);
+              set.setkeeper(
+                  "restore",
+                  "--to=" + second,
+                  "--replicas=1",
+                  "--backups=off",
+                  "--into",
+                  namespace);
           System.err.print(said);
           restored = said.lines().filter(line -> line.startsWith("mongodb://")).toList().getLast();
         };

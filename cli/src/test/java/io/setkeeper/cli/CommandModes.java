@@ -49,6 +49,7 @@ final class CommandModes {
           "--ignore-clients",
           "--ignore-room",
           "--join-anyway",
+          "--keep-storage-keys",
           "--login",
           "--no-backup-first",
           "--no-faults",

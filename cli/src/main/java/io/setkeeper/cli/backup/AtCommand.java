@@ -39,6 +39,7 @@ import picocli.CommandLine.Parameters;
       "A restored sharded cluster accepts writes, but they do not affect the original.",
       "Runs until Ctrl-C. With -- COMMAND, it runs that command with the connection string in"
           + " MONGODB_URI, and exits with it. The string has the credentials from MONGODB_USERNAME and MONGODB_PASSWORD, or else those of the sidecar's user.",
+      "The set has its own key file, certificates and password for the sidecar's user. The repository's credentials are deleted once the data is restored.",
       "The replica set must have backups, as for restore. With --from, it needs only the repository, to which it writes nothing."
     },
     preprocessor = CommandAfterDashes.class,
@@ -88,6 +89,7 @@ public final class AtCommand implements Callable<Integer>, CommandAfterDashes.Re
         out,
         (restored, delete) -> {
           try {
+            restored.deleteCredentials().forEach(streams.err()::println);
             return use(restored, delete, out);
           } finally {
             if (!ShutdownSignal.received()) {
@@ -133,8 +135,8 @@ public final class AtCommand implements Callable<Integer>, CommandAfterDashes.Re
   }
 
   /**
-   * The default is the sidecar's user: it is the only one that has its current password in the
-   * restored data, and it can read every database.
+   * The default is the sidecar's user: it is the only one whose password is known, and it can read
+   * every database.
    */
   private String withCredentials(String uri, MongodAccess access, PrintWriter out) {
     if (!credentials.appliesTo(command)) {

@@ -119,7 +119,7 @@ final class CollectionRestore implements RestoreMode {
       throws InterruptedException {
     Environment environment = at.environment();
     Clock clock = Clock.system(ZoneId.systemDefault());
-    RestoreSource source = arguments.options().from().forRunning(at, request::restore, clock);
+    RestoreSource source = arguments.options().forRunning(at, request::restore, clock);
     CollectionRestoreProcedure restore =
         new CollectionRestoreProcedure(
             at,

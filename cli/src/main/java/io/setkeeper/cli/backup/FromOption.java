@@ -1,10 +1,12 @@
 package io.setkeeper.cli.backup;
 
+import io.setkeeper.cli.operation.ConfirmOption;
 import io.setkeeper.cli.option.KubernetesPermissions;
 import io.setkeeper.cli.option.SetOption;
 import io.setkeeper.cli.option.StateOption;
 import io.setkeeper.cli.option.Streams;
 import io.setkeeper.cli.option.TargetOptions;
+import io.setkeeper.engine.wording.Wording;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.template.BackupImageName;
@@ -24,8 +26,10 @@ import io.setkeeper.restore.common.RestoreSource;
 import io.setkeeper.restore.newset.RestoreProcedure;
 import io.setkeeper.restore.repository.HistoryWatch;
 import io.setkeeper.restore.repository.Overrides;
+import io.setkeeper.restore.repository.RepositorySecret;
 import io.setkeeper.restore.repository.RepositorySource;
 import io.setkeeper.restore.repository.RunningSource;
+import io.setkeeper.restore.repository.StorageKeyRenewal;
 import io.setkeeper.restore.repository.StoredDeployment;
 import io.setkeeper.server.Dist;
 import io.setkeeper.server.RecordedMongod;
@@ -47,6 +51,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -165,6 +170,11 @@ final class FromOption {
           "--backups separate needs --from and a Kubernetes cluster",
           "Add --from REPOSITORY --context CONTEXT; or use --backups on");
     }
+    if (request.keepsStorageKeys() && from.isEmpty()) {
+      throw new CommandException(
+          PermanentSetOptions.KEEP_KEYS + " needs --from",
+          "Omit it. The restored set gets the original's keys");
+    }
     Environment environment = streams.environment();
     if (from.isEmpty()) {
       return set.withAny(
@@ -205,12 +215,69 @@ final class FromOption {
               }
               RepositorySource source =
                   stored.forKubernetes(at.kube(), address, overrides, newCa, out::println);
+              source
+                  .storedKeys()
+                  .filter(_ -> !request.keepsStorageKeys())
+                  .ifPresent(FromOption::confirmKeys);
+              noteExpiry(address, out::println);
               if (isRunning(repository, stored.continuedHistories(at.kube()), isDryRun, out)) {
                 source =
                     stored.separated().forKubernetes(at.kube(), address, overrides, newCa, _ -> {});
               }
               return run(Optional.of(at.kube()), at.runtime(), source, out, work);
             });
+  }
+
+  /**
+   * A person's keys often open far more than the bucket, and stop working when that person leaves.
+   */
+  private static void confirmKeys(String secret) {
+    String what =
+        "The restored set's backups would keep this command's storage keys in the Secret " + secret;
+    if (!ConfirmOption.ask(what + ". Are these keys permanent, and meant for the backups? [y/N]")) {
+      throw new CommandException(
+          what,
+          ("If they are meant for the backups, add %s. Otherwise, pass a Secret %s with RESTIC_REPOSITORY and other keys: -f FILE;"
+                  + " or a ServiceAccount with a cloud identity: --service-account NAME; or add --backups off")
+              .formatted(PermanentSetOptions.KEEP_KEYS, secret));
+    }
+  }
+
+  private void noteExpiry(RepositoryAddress address, Consumer<String> out) {
+    if (RepositorySecret.keysIn(streams.environment(), address).expires()) {
+      out.accept(
+          "This command's storage keys are temporary. If the restore may outlast them, run the same command again with new ones, in another terminal");
+    }
+  }
+
+  /**
+   * Passes this command's storage keys on to a restore that has begun; empty without {@code
+   * --from}.
+   */
+  Optional<StorageKeyRenewal> renewal(Kube kube) {
+    return from.map(
+        it ->
+            new StorageKeyRenewal(
+                kube,
+                RepositorySecret.keysIn(
+                    streams.environment(),
+                    inCluster
+                        .map(RepositoryAddress::new)
+                        .orElseGet(() -> RepositoryAddress.of(it))),
+                () -> opens(it)));
+  }
+
+  private boolean opens(String repository) {
+    try {
+      var _ = new DirectRepositoryReader(repository, streams.environment()).sets();
+      return true;
+    } catch (CommandException e) {
+      streams.err().println("The pods keep their storage keys. " + e.what());
+      return false;
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
   }
 
   /**
@@ -229,7 +296,8 @@ final class FromOption {
   }
 
   /** The source for a restore into a running deployment: its own repository, or the named one. */
-  RestoreSource forRunning(MongoDeployment at, Supplier<RestoreRequest> request, Clock clock)
+  RestoreSource forRunning(
+      MongoDeployment at, Supplier<RestoreRequest> request, boolean isDryRun, Clock clock)
       throws InterruptedException {
     if (from.isEmpty()) {
       return LiveSource.of(at, at.environment(), clock, streams::println);
@@ -241,8 +309,19 @@ final class FromOption {
             ? repository.address()
             : StoredDeployment.addressInCluster(repository.address(), inCluster);
     Overrides image = new Overrides(Optional.empty(), Optional.empty(), backupImage, false);
-    return RunningSource.read(
-        at, repository, address, image, request.get(), clock, streams::println);
+    RunningSource source =
+        RunningSource.read(at, repository, address, image, request.get(), clock, streams::println);
+    if (!isDryRun) {
+      Wording wording = new Wording(at.runtime(), at.users());
+      new StorageKeyRenewal(
+              at.kube(), RepositorySecret.keysIn(streams.environment(), address), () -> true)
+          .onResume(at.namespace())
+          .forEach(it -> streams.println(wording.of(it)));
+    }
+    if (source.credentials().expires()) {
+      noteExpiry(address, streams::println);
+    }
+    return source;
   }
 
   /** The Secrets of a terminating namespace must not count as prepared, nor its set as running. */

@@ -83,7 +83,7 @@ final class InPlaceRestore implements RestoreMode {
             KubernetesPermissions.TO_RESTORE_IN_PLACE,
             deployment -> {
               RestoreSource source =
-                  arguments.options().from().forRunning(deployment, arguments::request, clock);
+                  arguments.options().forRunning(deployment, arguments::request, clock);
               InPlaceProcedure last = perform(deployment, source, request, arguments);
               Optional<InPlaceRequest> next = last.confirmation();
               if (next.isPresent()) {

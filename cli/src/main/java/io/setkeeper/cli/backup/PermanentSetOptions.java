@@ -11,11 +11,15 @@ import io.setkeeper.restore.newset.RestoredService;
 import io.setkeeper.system.Poll;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import picocli.CommandLine.Option;
 
 /** The options of {@code restore} for a new set that stays in service. */
 final class PermanentSetOptions {
+  static final String KEEP_KEYS = "--keep-storage-keys";
+
   private static final Duration CONNECTIONS_WITHIN = Duration.ofMinutes(1);
 
   @Option(
@@ -29,14 +33,39 @@ final class PermanentSetOptions {
       names = "--backups",
       paramLabel = "on|off|separate",
       description =
-          "Whether the restored set makes backups. The default is on in the original namespace and"
-              + " with --output-dir. For a drill with --from, separate uses a new repository inside the original one.")
+          "Whether the restored set makes backups. The default is on. In another namespace than the original's, off also ends the certificate renewal."
+              + " For a drill with --from, separate uses a new repository inside the original one.")
   private Optional<String> backups = Optional.empty();
+
+  @Option(
+      names = KEEP_KEYS,
+      description =
+          "With --from: lets the backups keep this command's storage keys if they have no others, without a question.")
+  private boolean keepsKeys;
+
+  @Option(
+      names = "--ttl",
+      paramLabel = "on|off",
+      description =
+          "Whether TTL indexes delete expired documents. The default is on in the original namespace and with --output-dir.")
+  private Optional<String> ttl = Optional.empty();
 
   /** Refuses these options beside the option of a mode that creates no set. */
   void refuseWith(String mode) {
-    if (output.isPresent() || backups.isPresent()) {
-      String option = output.isPresent() ? "--output-dir" : "--backups";
+    Map<String, Boolean> given =
+        new TreeMap<>(
+            Map.of(
+                "--output-dir",
+                output.isPresent(),
+                "--backups",
+                backups.isPresent(),
+                "--ttl",
+                ttl.isPresent(),
+                KEEP_KEYS,
+                keepsKeys));
+    given.values().removeIf(isGiven -> !isGiven);
+    if (!given.isEmpty()) {
+      String option = given.keySet().iterator().next();
       throw new CommandException(
           "%s creates no new set, so it takes no %s".formatted(mode, option), "Omit " + option);
     }
@@ -48,11 +77,13 @@ final class PermanentSetOptions {
    * @throws CommandException if one of them can't be used
    */
   RestoreRequest addTo(RestoreRequest request) {
-    return backups
-        .or(() -> output.map(_ -> "on"))
-        .map(PermanentSetOptions::mode)
-        .map(request::withBackups)
-        .orElse(request);
+    if (ttl.filter(it -> !it.matches("on|off")).isPresent()) {
+      throw new CommandException("--ttl can't be '%s'".formatted(ttl.get()), "Use on or off");
+    }
+    return request
+        .withBackups(mode(backups.orElse("on")))
+        .withTtl(ttl.map("on"::equals).or(() -> output.map(_ -> true)))
+        .withKeepsStorageKeys(keepsKeys);
   }
 
   /** Refuses the directory of a new restore. A resumed one may have filled its own. */

@@ -8,8 +8,10 @@ import io.setkeeper.operations.storage.resize.ResizeRequest;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.KubeSession;
+import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.restore.common.RestoreRequest;
+import io.setkeeper.restore.common.RestoreSource;
 import io.setkeeper.restore.common.RestoreTime;
 import io.setkeeper.restore.newset.RestoredDeployment;
 import io.setkeeper.restore.state.Invocation;
@@ -17,10 +19,12 @@ import io.setkeeper.restore.state.RestoreSelector;
 import io.setkeeper.server.ServerProcess;
 import java.io.PrintWriter;
 import java.nio.file.Files;
+import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -88,6 +92,12 @@ final class RestoreOptions {
     return from;
   }
 
+  /** See {@link FromOption#forRunning}. */
+  RestoreSource forRunning(MongoDeployment at, Supplier<RestoreRequest> request, Clock clock)
+      throws InterruptedException {
+    return from.forRunning(at, request, dryRun, clock);
+  }
+
   boolean isDryRun() {
     return dryRun;
   }
@@ -112,7 +122,13 @@ final class RestoreOptions {
   int run(SetOption set, RestoreRequest request, Runnable checkNew, PrintWriter out, Use use)
       throws InterruptedException {
     RestoreRun run =
-        new RestoreRun(request, Invocation.ofProcess(resumeArguments(request)), dryRun, out, use);
+        new RestoreRun(
+            request,
+            Invocation.ofProcess(resumeArguments(request)),
+            dryRun,
+            out,
+            from::renewal,
+            use);
     TargetOptions target = set.runtime();
     from.checkRuntime(target);
     // A resumed restore needs neither the original nor the repository, so it is looked for first.

@@ -11,6 +11,7 @@ import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.Access;
 import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.PrivateDirectory;
 import io.setkeeper.remote.cluster.RuntimeTarget;
 import io.setkeeper.restore.common.RestoreRequest;
 import io.setkeeper.restore.common.RestoreSource;
@@ -18,6 +19,7 @@ import io.setkeeper.restore.newset.AbortProcedure;
 import io.setkeeper.restore.newset.RestoreProcedure;
 import io.setkeeper.restore.newset.RestoredDeployment;
 import io.setkeeper.restore.newset.StartedRestore;
+import io.setkeeper.restore.repository.StorageKeyRenewal;
 import io.setkeeper.restore.state.Invocation;
 import io.setkeeper.restore.state.RestoreSelector;
 import io.setkeeper.restore.state.RestoreState;
@@ -30,6 +32,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -41,15 +44,25 @@ record RestoreRun(
     Invocation invocation,
     boolean isDryRun,
     PrintWriter out,
+    Function<Kube, Optional<StorageKeyRenewal>> renewal,
     RestoreOptions.Use use) {
 
   /** Returns the exit code; empty if there is nothing to resume. */
   Optional<Integer> resume(Kube kube, RuntimeTarget runtime, RestoreSelector selector)
       throws InterruptedException {
-    // Another at command may be using its set, so it must certainly have exited.
-    List<RestoreState> same =
+    List<RestoreState> found =
         selector.find(kube).stream()
             .filter(it -> it.command().equals(invocation.command()))
+            .toList();
+    Optional<StorageKeyRenewal> keys = renewal.apply(kube).filter(_ -> !isDryRun);
+    for (RestoreState state : found) {
+      keys.map(it -> it.onResume(state.namespace()))
+          .orElse(List.of())
+          .forEach(it -> out.println(state.wording(runtime).of(it)));
+    }
+    // Another at command may be using its set, so it must certainly have exited.
+    List<RestoreState> same =
+        found.stream()
             .filter(it -> !request.readOnly() || !invocation.isUsedByAnother(it).orElse(true))
             .toList();
     if (same.isEmpty()) {
@@ -63,6 +76,7 @@ record RestoreRun(
     Wording wording = state.wording(runtime);
     if (started.isCreated()) {
       RestoreProcedure restore = RestoreProcedure.resume(started, request, invocation, clock());
+      keys.ifPresent(restore::retryWith);
       return Optional.of(
           run(restore, wording, () -> started.access(runtime, Access.of(runtime.environment()))));
     }
@@ -92,6 +106,7 @@ record RestoreRun(
                 source.hints(restored, runtime.isLocal(), request.readOnly()).stream()
                     .map(new Wording(runtime, restored)::of)
                     .toList());
+    kube.flatMap(renewal).ifPresent(restore::retryWith);
     // The restored members may have the original's certificate, with other host names.
     MongodAccess access =
         isDryRun ? MongodAccess.OPEN : runtime.access(source.set(), credentials).onLoopback();
@@ -103,14 +118,23 @@ record RestoreRun(
     OperationRunner runner = runner(wording, out);
     Operation operation = new Operation(() -> restore);
     boolean hasData = false;
-    try (operation) {
+    try (operation;
+        PrivateDirectory files = PrivateDirectory.create()) {
       runner.restore(operation, isDryRun);
       if (isDryRun) {
         return ExitCode.OK;
       }
       hasData = true;
       restore.hints().forEach(out::println);
-      RestoredDeployment restored = restore.result(wording.runtime(), access.get());
+      RuntimeTarget runtime = wording.runtime();
+      RestoredDeployment restored =
+          restore.result(
+              runtime,
+              request.readOnly()
+                  ? restore
+                      .started()
+                      .temporaryAccess(runtime, Access.of(runtime.environment()), files)
+                  : access.get());
       if (!restored.set().requiresAuth()) {
         out.println(
             "Warning: like the original's, the restored pods' options do not enable authentication");

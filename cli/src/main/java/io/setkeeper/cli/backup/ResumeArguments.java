@@ -21,6 +21,7 @@ final class ResumeArguments {
           "--kubeconfig",
           "--state",
           "--yes",
+          PermanentSetOptions.KEEP_KEYS,
           "--dry-run",
           "--timeout",
           "--output");

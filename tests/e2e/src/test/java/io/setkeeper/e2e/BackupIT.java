@@ -109,7 +109,10 @@ class BackupIT {
         Connected copy = Connected.of(restored.clusterCli(), "connect")) {
       assertThat(restored.awaitWhole(3, 3).setId()).isNotEqualTo(set.seen().setId());
       assertThat(shop.differences(copy.client(), beforeTheAccident)).isEmpty();
-      assertThat(said).contains("do not enable authentication");
+      assertThat(offers(copy.client()).countDocuments()).isOne();
+      assertThat(said)
+          .contains(
+              "do not enable authentication", "Backups are enabled", "TTL indexes delete nothing");
       assertThat(said.strip().lines().toList().getLast()).startsWith("mongodb://");
     }
   }

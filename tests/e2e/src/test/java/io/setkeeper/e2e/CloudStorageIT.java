@@ -94,7 +94,7 @@ class CloudStorageIT {
 
       Map<String, String> personal = new HashMap<>(minio.readOnlyVariables("acme/shop"));
       personal.put("AWS_REGION", ofRole.get("AWS_REGION"));
-      assertThat(loseAndRestore(shop, terminal, personal)).contains("use their cloud identity");
+      assertThat(loseAndRestore(shop, terminal, personal, "")).contains("use their cloud identity");
       assertThat(shop.secret("shop-backup", "AWS_ACCESS_KEY_ID")).isEmpty();
     }
   }
@@ -110,7 +110,8 @@ class CloudStorageIT {
       var _ = create(terminal, azurite.front(), variables, "AZURE_.*|RESTIC_OPTIONS", "");
       addOrders(shop);
 
-      assertThat(loseAndRestore(shop, terminal, variables)).contains("Backups are enabled");
+      assertThat(loseAndRestore(shop, terminal, variables, " --keep-storage-keys"))
+          .contains("Backups are enabled");
     }
   }
 
@@ -222,7 +223,7 @@ class CloudStorageIT {
   }
 
   private static String loseAndRestore(
-      ReferenceSet shop, Terminal terminal, Map<String, String> variables) {
+      ReferenceSet shop, Terminal terminal, Map<String, String> variables, String options) {
     Map<String, String> exported = new HashMap<>(variables);
     exported.put("RESTIC_PASSWORD", shop.secret("shop-backup-password", "RESTIC_PASSWORD"));
     exported.put("NO_PROXY", "127.0.0.1");
@@ -235,7 +236,7 @@ class CloudStorageIT {
             .type(
                 Installation.DISASTER
                     .command("setkeeper restore --from .*--into shop")
-                    .replaceFirst("--from \\S+", "--from " + repository));
+                    .replaceFirst("--from \\S+", "--from " + repository + options));
     System.out.println(said);
 
     hasTheOrders(shop);

@@ -565,6 +565,7 @@ class LifecycleIT {
       assertThat(members.awaitWhole(1, 1).setId()).isNotEqualTo(set.seen().setId());
       assertThat(restored.database("shop").getCollection("orders").find())
           .containsExactlyElementsOf(orders);
+      assertThat(said).contains("Backups are enabled", "TTL indexes delete nothing");
       assertThat(said.strip().lines().toList().getLast()).startsWith("mongodb://");
       sockets.assertWasRefusedBy(members.namespace() + "/shop-0 /data/db");
     }
@@ -622,18 +623,23 @@ class LifecycleIT {
           set.deleteNamespace();
           bucket.close();
 
-          String said =
-              terminal
-                  .with(secondBucket.forWriting())
-                  .type(
-                      Installation.DISASTER
-                          .command("setkeeper restore --from .*--into shop")
-                          .replaceFirst(
-                              "--from \\S+",
-                              "--from %s --repository-in-cluster %s"
-                                  .formatted(
-                                      secondBucket.address(), secondBucket.addressInCluster())));
-          assertThat(said).contains("Backups are enabled", "shop-app-connection is ready");
+          Terminal withKeys = terminal.with(secondBucket.forWriting());
+          String restore =
+              Installation.DISASTER
+                  .command("setkeeper restore --from .*--into shop")
+                  .replaceFirst(
+                      "--from \\S+",
+                      "--from %s --repository-in-cluster %s"
+                          .formatted(secondBucket.address(), secondBucket.addressInCluster()));
+          Run refused = withKeys.run(restore);
+          assertThat(refused.err())
+              .contains("would keep this command's storage keys", "--keep-storage-keys");
+          assertThat(refused.exitCode()).isEqualTo(2);
+          assertThat(set.client().namespaces().withName(set.namespace()).get()).isNull();
+          String said = withKeys.type(restore + " --keep-storage-keys");
+          assertThat(said)
+              .contains("Backups are enabled", "shop-app-connection is ready")
+              .doesNotContain("TTL indexes");
           sockets.assertWasRefusedBy("%s/%s-\\d /data/db".formatted(set.namespace(), set.name()));
           if (VARIANT.equals("create")) {
             assertRestoredInParallel(said);

@@ -118,6 +118,7 @@ class LostNamespaceIT {
               "--into",
               NAMESPACE,
               "--timeout=4m",
+              "--keep-storage-keys",
               "--repository-in-cluster",
               bucket.addressInCluster());
 

@@ -217,7 +217,14 @@ class ShardedBankIT {
 
   private void restore(Second second, Writer writer) {
     try (TestSet restored = TestSet.in(target, COPY, "mongo")) {
-      setkeeper.ok("restore", "--to", second.time().toString(), "--replicas=1", "--into", COPY);
+      setkeeper.ok(
+          "restore",
+          "--to",
+          second.time().toString(),
+          "--replicas=1",
+          "--backups=off",
+          "--into",
+          COPY);
       try (Connected routers = Connected.of(restored.clusterCli(), "connect")) {
         Bank bank = new Bank(routers.client());
         bank.transfer(COPY, 0);

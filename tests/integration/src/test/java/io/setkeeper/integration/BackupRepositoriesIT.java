@@ -86,7 +86,9 @@ class BackupRepositoriesIT {
     long time = set.backups().report().at("/second/windows/0/to").asLong();
     Files.move(set.backups().repository(), set.directory().resolve("lost"));
 
-    assertThat(set.cli().ok("restore", "--to=@" + time, "--replicas=1", "--into=past"))
+    assertThat(
+            set.cli()
+                .ok("restore", "--to=@" + time, "--replicas=1", "--into=past", "--backups=off"))
         .contains("Reading the second repository");
     assertThat(set.cli().run("backup", "log").succeeded().all()).doesNotContain("this machine");
 

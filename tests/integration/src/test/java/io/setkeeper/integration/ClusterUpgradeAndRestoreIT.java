@@ -176,7 +176,14 @@ class ClusterUpgradeAndRestoreIT {
         .contains("reports no lost backups")
         .doesNotContain("Acknowledged");
     ConnectionString restored =
-        lastLine(step("restore", "--to=latest", "--into=restored", "--replicas=1", TIMEOUT));
+        lastLine(
+            step(
+                "restore",
+                "--to=latest",
+                "--into=restored",
+                "--replicas=1",
+                "--backups=off",
+                TIMEOUT));
 
     assertThat(restored.getHosts()).doesNotContainAnyElementsOf(original.getHosts());
     try (MongoClient client =

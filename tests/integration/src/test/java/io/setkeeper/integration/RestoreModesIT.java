@@ -151,8 +151,7 @@ class RestoreModesIT {
             "The restore test of default/mongo FAILED",
             "Nothing expires");
     assertThat(alarmed.exitCode()).isEqualTo(1);
-    Cli owner =
-        setkeeper.bare().with(Map.of("RESTIC_PASSWORD", "isolated", "MONGODB_PASSWORD", "fresh"));
+    Cli owner = setkeeper.bare().with(Map.of("RESTIC_PASSWORD", "isolated"));
     String from = "--from=" + set.directory().resolve("isolated");
     assertThat(owner.run("at", "latest", from).all())
         .contains("may be forged", "--received-before");
@@ -161,7 +160,8 @@ class RestoreModesIT {
             owner, "at", time.toString(), from, "--received-before=" + arrival, "--login")) {
       assertThat(Orders.of(past.client()).distinct("_id", String.class)).containsExactly("wanted");
       try (MongoClient old =
-          MongoClients.create(past.uri().replace(":fresh@", ":" + SandboxSetup.PASSWORD + "@"))) {
+          MongoClients.create(
+              past.uri().replaceFirst(":[^:@]*@", ":" + SandboxSetup.PASSWORD + "@"))) {
         assertThatThrownBy(() -> Orders.of(old).countDocuments())
             .isInstanceOf(MongoSecurityException.class);
       }

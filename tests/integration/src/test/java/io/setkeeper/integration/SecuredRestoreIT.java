@@ -13,12 +13,15 @@ import io.setkeeper.testkit.Authority;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
+import io.setkeeper.testkit.Run;
+import io.setkeeper.testkit.Shell;
 import io.setkeeper.testkit.TestCertificate;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import org.bson.Document;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -67,14 +70,75 @@ class SecuredRestoreIT {
 
     try (Connected past = Connected.of(set.clusterCli(), "at", second, "--timeout=3m", "--login")) {
       assertThat(Orders.of(past.client()).find()).containsExactly(wanted);
+      String temporary = past.said().replaceFirst("(?sm).*?^namespace/(\\S+) .*", "$1");
+      assertThat(secrets(temporary))
+          .isNotEmpty()
+          .filteredOn(secrets("default")::contains)
+          .allMatch(it -> it.equals("a2VlcGVy"), "the username");
     }
 
     String said = set.cli().ok("restore", "--to", second, "--timeout=5m");
+    String namespace = said.replaceFirst("(?sm).*?^namespace/(\\S+) .*", "$1");
+    assertThat(said).contains("Backups are enabled", "TTL indexes delete nothing");
     try (MongoClient restored = set.connect(said.lines().toList().getLast())) {
       assertThat(Orders.of(restored).find()).containsExactly(wanted);
+      assertThat(hasTtlMonitor(restored)).isFalse();
+
+      new Shell(set.cli(), set.directory())
+          .follow(set.cli().ok("status", "-n", namespace), "kubectl patch");
+
+      TestSet.patiently("a primary that deletes expired documents")
+          .ignoreExceptions()
+          .until(() -> hasTtlMonitor(restored));
     }
-    String namespace = said.replaceFirst("(?sm).*?^namespace/(\\S+) .*", "$1");
+    assertThat(set.cli().run("status", "-n", namespace).out()).doesNotContain("TTL");
     set.kubectl().ok("delete", "namespace", namespace);
+  }
+
+  @Test
+  @Order(0)
+  void thePastIsReadButNothingIsCreatedWithoutConsentToKeepTheCommandsKeys() {
+    Cli setkeeper =
+        set.clusterCli()
+            .with(
+                Map.of(
+                    "RESTIC_PASSWORD",
+                    set.secret("mongo-backup-password", "RESTIC_PASSWORD"),
+                    "RESTIC_REST_PASSWORD",
+                    "personal"));
+    BiFunction<String, String, Run> restore =
+        (first, other) ->
+            setkeeper.run(
+                "restore",
+                "--from=" + repository,
+                "--repository-in-cluster=rest:http://127.0.0.1:1/shop",
+                "--to=" + second,
+                "--into=asked",
+                first,
+                other);
+
+    Run refused = restore.apply("--replicas=3", "--backups=on");
+
+    assertThat(refused.all()).contains("would keep this command's storage keys", "mongo-backup");
+    assertThat(refused.exitCode()).isEqualTo(2);
+    assertThat(set.client().namespaces().withName("asked").get()).isNull();
+    assertThat(restore.apply("--dry-run", "--keep-storage-keys").succeeded().out())
+        .contains("Create namespace/asked");
+    assertThat(restore.apply("--dry-run", "--backups=off").succeeded().out())
+        .contains("Create namespace/asked");
+  }
+
+  private static List<String> secrets(String namespace) {
+    return set.client().secrets().inNamespace(namespace).list().getItems().stream()
+        .flatMap(it -> it.getData().values().stream())
+        .toList();
+  }
+
+  private static boolean hasTtlMonitor(MongoClient client) {
+    return client
+        .getDatabase("admin")
+        .runCommand(new Document("getParameter", 1).append("ttlMonitorEnabled", 1))
+        .getBoolean("ttlMonitorEnabled");
   }
 
   /** The set is deleted by hand, and restored from its repository into the same namespace. */
@@ -165,7 +229,14 @@ class SecuredRestoreIT {
   }
 
   private void rehearse(Cli setkeeper) {
-    setkeeper.ok("restore", "--to=" + second, "--into=trial", "--replicas=1", "--timeout=4m");
+    setkeeper.ok(
+        "restore",
+        "--to=" + second,
+        "--into=trial",
+        "--replicas=1",
+        "--backups=off",
+        "--timeout=4m");
+    assertThat(set.kubectl().ok("get", "secrets", "-n", "trial")).doesNotContain("mongo-backup");
     assertThat(set.orders().in("trial").ids()).containsExactly("wanted");
     assertThat(setkeeper.ok("backups")).contains("what the pods report", "can be restored");
     assertThat(setkeeper.bare().ok("backups", "--from", repository)).contains("format 2");

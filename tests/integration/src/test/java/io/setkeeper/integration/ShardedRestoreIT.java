@@ -143,7 +143,8 @@ class ShardedRestoreIT {
   @Order(2)
   void theClusterGetsBothShardsBackAndTheOriginalStaysAsItIs() {
     String said =
-        setkeeper.ok("restore", "--to", second.toString(), "--replicas=2", "--timeout=2m");
+        setkeeper.ok(
+            "restore", "--to", second.toString(), "--replicas=2", "--backups=off", "--timeout=2m");
     System.out.println(said);
 
     try (MongoClient copy = client(said.lines().toList().getLast());
@@ -220,17 +221,17 @@ class ShardedRestoreIT {
         .doesNotContain("FAILED");
 
     try (Connected at =
-            Connected.of(
-                setkeeper.with(Map.of("RESTIC_PASSWORD", "isolated")),
-                "at",
-                second.toString(),
-                "--from",
-                isolated,
-                "--mongod",
-                Cli.MONGOD,
-                "--timeout=2m");
-        MongoClient past = client(at.uri())) {
-      assertHasTheSecond(past);
+        Connected.of(
+            setkeeper.with(Map.of("RESTIC_PASSWORD", "isolated")),
+            "at",
+            second.toString(),
+            "--from",
+            isolated,
+            "--mongod",
+            Cli.MONGOD,
+            "--login",
+            "--timeout=2m")) {
+      assertHasTheSecond(at.client());
     }
   }
 

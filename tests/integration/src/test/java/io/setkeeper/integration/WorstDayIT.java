@@ -118,8 +118,15 @@ class WorstDayIT {
 
     try (Connected at =
         Connected.of(
-            laptop.bare(), "at", "latest", "--from", repository, "-f", manifests.toString())) {
-      assertHasTheOrder(at.uri(), PASSWORD);
+            laptop.bare(),
+            "at",
+            "latest",
+            "--from",
+            repository,
+            "-f",
+            manifests.toString(),
+            "--login")) {
+      assertThat(Orders.of(at.client()).find()).containsExactly(new Document("_id", 7));
     }
   }
 

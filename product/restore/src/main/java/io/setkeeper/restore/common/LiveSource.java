@@ -3,6 +3,9 @@ package io.setkeeper.restore.common;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.BackupContainer;
+import io.setkeeper.manifests.pod.PodEditor;
+import io.setkeeper.manifests.template.Container;
+import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Kube;
@@ -56,7 +59,14 @@ public record LiveSource(Kube kube, MongoSet set, Environment environment, Consu
   private Original withObjects(ObjectNode statefulSet) {
     ReferencedObjects around = new ReferencedObjects(kube, set.namespace());
     around.namePullSecrets(statefulSet);
+    List<String> ofRestore =
+        PodTemplate.of(statefulSet).initContainers().stream()
+            .filter(it -> it.name().equals(RestoringContainer.NAME))
+            .flatMap(Container::volumeNames)
+            .toList();
     BackupContainer.removeRestore(statefulSet);
+    // Without backups, these have credentials that the restore deletes.
+    PodEditor.of(statefulSet).removeUnmountedVolumes(ofRestore::contains);
     List<Manifest> needed = around.of(statefulSet);
     return new Original(set, statefulSet, needed)
         .with(needed, around.secrets(Original.relatedSecrets(statefulSet, needed)));

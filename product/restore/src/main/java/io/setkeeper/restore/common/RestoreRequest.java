@@ -25,6 +25,8 @@ import tools.jackson.databind.node.ObjectNode;
  * @param replicas empty for as many as the original has
  * @param storage the size of each member's volume; empty for that of the original's
  * @param anyway see {@link io.setkeeper.repository.BackupSettings#ANYWAY}
+ * @param ttl whether TTL indexes delete documents; empty for only in the original's namespace
+ * @param keepsStorageKeys whether the user agrees that the backups keep the command's storage keys
  */
 @RecordBuilder
 public record RestoreRequest(
@@ -36,7 +38,9 @@ public record RestoreRequest(
     Optional<Integer> replicas,
     Optional<Quantity> storage,
     boolean anyway,
-    BackupMode backups)
+    BackupMode backups,
+    Optional<Boolean> ttl,
+    boolean keepsStorageKeys)
     implements RestoreRequestBuilder.With {
   private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss");
 
@@ -45,8 +49,6 @@ public record RestoreRequest(
 
   /** Whether the restored set makes backups. */
   public enum BackupMode {
-    /** Only in the original's namespace. */
-    AUTO,
     /** To the original's repository, unless a set of the same name and namespace writes to it. */
     ON,
     /** To a {@link SeparateRepository}. */
@@ -54,7 +56,7 @@ public record RestoreRequest(
     OFF
   }
 
-  /** A request that leaves the backups to the namespace. */
+  /** A request with the defaults of {@code restore}. */
   public RestoreRequest(
       RestoreTarget to,
       boolean readOnly,
@@ -64,19 +66,60 @@ public record RestoreRequest(
       Optional<Integer> replicas,
       Optional<Quantity> storage,
       boolean anyway) {
-    this(to, readOnly, image, into, serviceAccount, replicas, storage, anyway, BackupMode.AUTO);
+    this(
+        to,
+        readOnly,
+        image,
+        into,
+        serviceAccount,
+        replicas,
+        storage,
+        anyway,
+        BackupMode.ON,
+        Optional.empty(),
+        false);
   }
 
-  /** Whether the restored set is meant to stay in service. */
+  /** A request for a copy that behaves as its original does, so its TTL indexes work. */
+  public RestoreRequest(
+      RestoreTarget to,
+      boolean readOnly,
+      Optional<String> image,
+      Optional<String> into,
+      Optional<String> serviceAccount,
+      Optional<Integer> replicas,
+      Optional<Quantity> storage,
+      boolean anyway,
+      BackupMode backups) {
+    this(
+        to,
+        readOnly,
+        image,
+        into,
+        serviceAccount,
+        replicas,
+        storage,
+        anyway,
+        backups,
+        Optional.of(true),
+        false);
+  }
+
+  /** Whether the restored set keeps its maintenance, and the CA's key for renewals. */
   public boolean isPermanent(String originalNamespace) {
-    return !readOnly
-        && (backups == BackupMode.ON
-            || backups == BackupMode.SEPARATE
-            || into.equals(Optional.of(originalNamespace)));
+    return !readOnly && (backups != BackupMode.OFF || into.equals(Optional.of(originalNamespace)));
   }
 
-  public boolean wantsBackups(String originalNamespace) {
-    return isPermanent(originalNamespace) && backups != BackupMode.OFF;
+  public boolean wantsBackups() {
+    return !readOnly && backups != BackupMode.OFF;
+  }
+
+  /**
+   * Whether TTL indexes must delete nothing. They would delete what has expired since the target
+   * time, within a minute. That is right only for a set that takes the original's place.
+   */
+  public boolean pausesTtl(String originalNamespace) {
+    return !readOnly && !ttl.orElse(into.equals(Optional.of(originalNamespace)));
   }
 
   /** The namespace of the restored set. A second can be restored while somebody reads it. */

@@ -26,6 +26,7 @@ import io.setkeeper.restore.common.RestoreResources;
 import io.setkeeper.restore.common.RestoringContainer;
 import io.setkeeper.restore.common.SeparateRepository;
 import io.setkeeper.restore.common.VolumeSizes;
+import io.setkeeper.restore.repository.LentCredentials;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -82,9 +83,13 @@ public record RestoreManifests(String namespace, ObjectNode statefulSet, List<Ma
     init.sort(Comparator.comparing(it -> Container.of(it).isNativeSidecar()));
     editor.initContainers().set(init);
     SeedContainer.addTo(restored.statefulSet);
+    LentCredentials.makeOptional(restored.statefulSet);
     editor.pod().sidecars().forEach(it -> PodEditor.env(it.tree()).remove(NAMESPACE::contains));
     if (new RestoredCertificate(from, namespace).needsAnyHostName(request)) {
       new ServerOptions(restored.statefulSet, restored.others).acceptCertificatesOf(from.set());
+    }
+    if (request.pausesTtl(from.set().namespace())) {
+      new ServerOptions(restored.statefulSet, restored.others).disableTtlMonitor();
     }
     Optional<ExpandedStorage> expanded =
         ExpandedStorage.of(from.statefulSet()).filter(_ -> request.storage().isEmpty());
@@ -166,7 +171,7 @@ public record RestoreManifests(String namespace, ObjectNode statefulSet, List<Ma
     Json.with(statefulSet, "spec").put("replicas", replicas);
     new SpreadRules(statefulSet).fitInto(from.set().replicas());
     String old = from.set().namespace();
-    setBackupContainer(statefulSet, from.backup().filter(_ -> request.wantsBackups(old)));
+    setBackupContainer(statefulSet, from.backup().filter(_ -> request.wantsBackups()));
     ServiceAccountToken.restrict(PodEditor.of(statefulSet));
     return new RestoreManifests(
         namespace,

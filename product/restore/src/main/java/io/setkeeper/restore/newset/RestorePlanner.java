@@ -24,6 +24,8 @@ import io.setkeeper.restore.common.RestoreRequest;
 import io.setkeeper.restore.common.RestoreSource;
 import io.setkeeper.restore.common.RestoreTarget;
 import io.setkeeper.restore.common.TargetTime;
+import io.setkeeper.restore.repository.LentCredentials;
+import io.setkeeper.restore.repository.NewCredentials;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -70,14 +72,10 @@ record RestorePlanner(
       return clusterParts(choice.topology().get(), point);
     }
     String namespace = request.namespace(original.set().name(), point, time.zone());
+    Original part = withCredentials(List.of(original), namespace).getFirst();
     RestoreManifests objects =
-        withOneBudget(
-            RestoreManifests.of(
-                withCertificate(original, namespace, List.of(original)),
-                request,
-                point,
-                time.zone()));
-    return List.of(new RestoredPart(original, withAllowedMaintenance(objects), request));
+        withOneBudget(RestoreManifests.of(part, request, point, time.zone()));
+    return List.of(new RestoredPart(part, withAllowedMaintenance(objects), request));
   }
 
   private List<RestoredPart> clusterParts(Topology topology, RestorePoint point) {
@@ -100,11 +98,12 @@ record RestorePlanner(
       checkAlone(topology.cluster(), namespace);
     }
     String image = sets.getFirst().template().member().orElseThrow().container().image();
-    List<Original> all = Stream.concat(sets.stream(), routers.stream()).toList();
+    List<Original> all =
+        withCredentials(Stream.concat(sets.stream(), routers.stream()).toList(), namespace);
     ShardedManifests cluster =
         new ShardedManifests(
-            sets.stream().map(it -> withCertificate(it, namespace, all)).toList(),
-            routers.stream().map(it -> withCertificate(it, namespace, all)).toList(),
+            all.subList(0, sets.size()),
+            all.subList(sets.size(), all.size()),
             request.forParts(namespace, image),
             this::existing);
     List<RestoreManifests> objects =
@@ -122,14 +121,21 @@ record RestorePlanner(
     return request.into().flatMap(_ -> destination.find(ref));
   }
 
-  private Original withCertificate(Original part, String namespace, List<Original> all) {
+  /** The parts with the credentials that their restored pods get. */
+  private List<Original> withCredentials(List<Original> all, String namespace) {
     List<String> hosts =
         all.stream()
             .map(it -> SetNames.wildcard(it.set().service(), namespace, it.set().domain()))
             .toList();
-    return request.readOnly()
-        ? part
-        : new RestoredCertificate(part, namespace).issue(this::existing, hosts, time.asked());
+    List<Original> parts =
+        request.wantsBackups() ? all : all.stream().map(LentCredentials::separate).toList();
+    if (request.readOnly()) {
+      return parts.stream().map(new NewCredentials(parts, hosts, time.asked())::giveTo).toList();
+    }
+    return parts.stream()
+        .map(
+            it -> new RestoredCertificate(it, namespace).issue(this::existing, hosts, time.asked()))
+        .toList();
   }
 
   /**
@@ -204,16 +210,24 @@ record RestorePlanner(
         isOpenEnded
             ? RestoreReason.RESTORE_LATEST.with()
             : RestoreReason.RESTORE_DATA.with(time.words(point)));
+    if (!request.readOnly()) {
+      steps.add(RestoreReason.AWAIT_HEALTH.with());
+    }
+    credentials(parts).forEach(it -> steps.add(RestoreReason.DELETE_CREDENTIALS.with(it)));
     if (request.readOnly()) {
       steps.add(RestoreReason.SERVE.with());
-    } else {
-      steps.add(RestoreReason.AWAIT_HEALTH.with());
-      parts.stream()
-          .flatMap(it -> it.credentials().stream())
-          .forEach(it -> steps.add(RestoreReason.DELETE_CREDENTIALS.with(it)));
     }
     List<StepReason> closing = List.of(RestoreReason.ORIGINAL_STAYS.with());
     return new Plan(List.of(), List.of(), List.of(), notes, closing).after(steps);
+  }
+
+  /** The Secrets that the restore lends to its pods. One that the namespace has already stays. */
+  List<Ref> credentials(List<RestoredPart> parts) {
+    return parts.stream()
+        .flatMap(it -> it.credentials().stream())
+        .distinct()
+        .filter(it -> existing(it).isEmpty())
+        .toList();
   }
 
   /** See {@link SideEffects}. They follow from the objects, and so from the chosen time. */

@@ -14,6 +14,7 @@ import io.setkeeper.restore.common.RestoreReason;
 import io.setkeeper.restore.common.RestoreRequest;
 import io.setkeeper.restore.common.RestoreSource;
 import io.setkeeper.restore.common.TargetTime;
+import io.setkeeper.restore.repository.StorageKeyRenewal;
 import io.setkeeper.restore.state.Invocation;
 import io.setkeeper.restore.state.RestoreState;
 import io.setkeeper.restore.state.RestoreStore;
@@ -28,6 +29,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /**
  * The restore of a replica set, or of a sharded cluster, into a new one. The original stays as it
@@ -51,6 +53,10 @@ public final class RestoreProcedure implements Procedure<RestoreProcedure.Phase>
           ResumeReason.START_FAILS,
           ResumeReason.PULL_FAILS,
           ResumeReason.EVICTED);
+
+  /** How the restoring container reports storage keys that may have expired. */
+  private static final Pattern EXPIRED =
+      Pattern.compile("AWS_SESSION_TOKEN|GOOGLE_ACCESS_TOKEN|AZURE_ACCOUNT_SAS");
 
   private static final String HINTS = "hints";
 
@@ -78,6 +84,7 @@ public final class RestoreProcedure implements Procedure<RestoreProcedure.Phase>
   private volatile Optional<AbortProcedure> removal = Optional.empty();
   private volatile List<StepReason> leftovers = List.of();
   private Optional<StepReason> lastWait = Optional.empty();
+  private Optional<StorageKeyRenewal> keys = Optional.empty();
   private Instant waitingSince;
 
   private record Start(RestorePlanner planner, Function<MongoSet, List<String>> hints) {}
@@ -136,6 +143,11 @@ public final class RestoreProcedure implements Procedure<RestoreProcedure.Phase>
     return new RestoreProcedure(restore, request, invocation, clock);
   }
 
+  /** Lets a restore with {@code --from} try the command's storage keys after a failure. */
+  public void retryWith(StorageKeyRenewal renewal) {
+    keys = Optional.of(renewal);
+  }
+
   @Override
   public Phase read() {
     if (destination.restore().isEmpty()) {
@@ -191,7 +203,8 @@ public final class RestoreProcedure implements Procedure<RestoreProcedure.Phase>
     Start from = start.orElseThrow();
     RestorePlanner planner = from.planner();
     parts = planner.parts(choice);
-    RestoreState state = StartedRestore.describe(parts, choice.point(), invocation);
+    RestoreState state =
+        StartedRestore.describe(parts, planner.credentials(parts), choice.point(), invocation);
     List<String> hints =
         from.hints().apply(planner.original().set().inNamespace(state.namespace()));
     RestoreState hinted = state.with(HINTS, String.join("\n", hints));
@@ -226,10 +239,25 @@ public final class RestoreProcedure implements Procedure<RestoreProcedure.Phase>
 
   private StepResult awaitData(RestoreWatch pods) {
     StepResult result = pods.readFirstPods(this::report);
-    if (!(result instanceof StepResult.Blocked)) {
-      destination.createUnlessStopped(() -> pods.startOtherPods(this::report));
+    if (result instanceof StepResult.Blocked blocked) {
+      return blocked.why().code() == RestoreReason.FAILED && keys.isPresent()
+          ? retry(blocked, keys.get())
+          : blocked;
     }
+    destination.createUnlessStopped(() -> pods.startOtherPods(this::report));
     return result;
+  }
+
+  /** A restore whose keys have expired is kept, because its other pods may have their data. */
+  private StepResult retry(StepResult.Blocked failure, StorageKeyRenewal renewal) {
+    List<StepReason> lines = renewal.afterFailure(state().namespace());
+    if (!lines.isEmpty()) {
+      return new StepResult.Running(lines, POLL_INTERVAL);
+    }
+    String cause = String.valueOf(failure.why().facts().get("cause"));
+    return EXPIRED.matcher(cause).find()
+        ? new StepResult.Blocked(RestoreReason.KEYS_EXPIRED.with(cause), true, List.of())
+        : failure;
   }
 
   private StepResult await(StepResult.Waiting wait) {
@@ -314,8 +342,13 @@ public final class RestoreProcedure implements Procedure<RestoreProcedure.Phase>
     return state().detail(HINTS).orElse("").lines().toList();
   }
 
+  /** The restore, once it has its namespace. */
+  public StartedRestore started() {
+    return destination.restore().orElseThrow();
+  }
+
   private RestoreState state() {
-    return destination.restore().orElseThrow().state();
+    return started().state();
   }
 
   /** The result of a restore that is done. */

@@ -73,9 +73,14 @@ public final class RestoredDeployment {
     if (!watch.restore().complete()) {
       warnings.add(wording().of(RestoreReason.NOT_COMPLETED.with()));
     }
-    warnings.addAll(credentialsOf(watch.restore().deleteCredentials()));
+    warnings.addAll(deleteCredentials());
     watch.finish();
     return warnings;
+  }
+
+  /** Deletes the credentials for the repository, and returns warnings. */
+  public List<String> deleteCredentials() {
+    return credentialsOf(watch.restore().deleteCredentials());
   }
 
   /** The warnings for a restore that is not completed. */

@@ -9,8 +9,9 @@ import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.restore.common.Original;
 import io.setkeeper.restore.common.RestoreRequest;
+import io.setkeeper.restore.repository.LentCredentials;
 import java.util.List;
-import java.util.Optional;
+import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /** One StatefulSet that a restore creates: a replica set, or routers, which have no data. Pure. */
@@ -52,10 +53,14 @@ record RestoredPart(Original original, RestoreManifests manifests, RestoreReques
     return new Manifest(other.file(), other.ref(), object);
   }
 
-  /**
-   * The Secret with the user's credentials for the repository, which a healthy set does not need.
-   */
-  Optional<Ref> credentials() {
-    return original.credentials().map(name -> Ref.to(Kind.SECRET, manifests.namespace(), name));
+  /** The Secrets with credentials for the repository that a healthy set does not need. */
+  List<Ref> credentials() {
+    Stream<String> copied =
+        LentCredentials.secrets(manifests.statefulSet()).stream()
+            .filter(name -> original.find(Kind.SECRET, name).isPresent());
+    return Stream.concat(original.credentials().stream(), copied)
+        .distinct()
+        .map(name -> Ref.to(Kind.SECRET, manifests.namespace(), name))
+        .toList();
   }
 }

@@ -129,7 +129,8 @@ public record RestoredService(MongoDeployment deployment, MongodAccess access) {
                             ? RestoreReason.CONNECTION_PENDING
                             : RestoreReason.CONNECTION_READY)
                         .with(it)));
-    return notes.stream().map(this::text).toList();
+    return Stream.concat(PausedTtl.of(deployment).stream(), notes.stream().map(this::text))
+        .toList();
   }
 
   private Stream<String> users() {

@@ -28,7 +28,8 @@ import tools.jackson.databind.node.ObjectNode;
 record ServerOptions(ObjectNode statefulSet, Collection<Manifest> others) {
   private static final String ANY_HOST_OPTION = "--tlsAllowInvalidHostnames";
   private static final String ANY_HOST_VARIABLE = "MONGO_SSL_ALLOW_INVALID_HOSTNAMES";
-  private static final String NO_TTL = "ttlMonitorEnabled=false";
+  static final String NO_TTL = "ttlMonitorEnabled=false";
+  static final String NO_TTL_OPTION = "--setParameter=" + NO_TTL;
 
   /** Makes the server and its sidecar accept certificates with the original's host names. */
   void acceptCertificatesOf(MongoSet original) {
@@ -44,8 +45,14 @@ record ServerOptions(ObjectNode statefulSet, Collection<Manifest> others) {
 
   /** Keeps TTL indexes from deleting documents. */
   void disableTtlMonitor() {
+    // mongod refuses a parameter that is set twice.
+    server().options().stream()
+        .filter(it -> it.value().matches("ttlMonitorEnabled=(true|1)"))
+        .findFirst()
+        .flatMap(it -> new OptionEditor(template(), server()).remove(it))
+        .ifPresent(this::apply);
     add(
-        "--setParameter=" + NO_TTL,
+        NO_TTL_OPTION,
         server -> server.options().stream().anyMatch(it -> it.value().equals(NO_TTL)));
   }
 

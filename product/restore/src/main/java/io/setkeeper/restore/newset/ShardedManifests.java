@@ -90,7 +90,8 @@ record ShardedManifests(
       if (needsAnyHostName) {
         options.acceptCertificatesOf(parts().get(i).set());
       }
-      if (request.readOnly() && i < sets.size()) {
+      if ((request.readOnly() || request.pausesTtl(sets.getFirst().set().namespace()))
+          && i < sets.size()) {
         options.disableTtlMonitor();
       }
     }

@@ -15,6 +15,7 @@ import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.PrivateDirectory;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.remote.cluster.RuntimeTarget;
 import io.setkeeper.remote.cluster.SetCredentials;
@@ -23,6 +24,7 @@ import io.setkeeper.restore.common.RestorePoint;
 import io.setkeeper.restore.common.RestoreReason;
 import io.setkeeper.restore.common.RestoringContainer;
 import io.setkeeper.restore.common.RestoringPod;
+import io.setkeeper.restore.repository.NewCredentials;
 import io.setkeeper.restore.state.Invocation;
 import io.setkeeper.restore.state.RestoreState;
 import io.setkeeper.restore.state.RestoreStore;
@@ -35,6 +37,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A restore into a new set, as the Kubernetes cluster shows it. It needs neither the original nor
@@ -47,7 +50,8 @@ public record StartedRestore(Kube kube, RestoreState state) {
   private static final String CREDENTIALS = "credentials";
 
   /** The state of a restore that is about to create these parts. */
-  static RestoreState describe(List<RestoredPart> parts, RestorePoint point, Invocation by) {
+  static RestoreState describe(
+      List<RestoredPart> parts, List<Ref> credentials, RestorePoint point, Invocation by) {
     RestoredPart first = parts.getFirst();
     List<MongoSet> sets =
         parts.stream().filter(RestoredPart::hasData).map(it -> it.original().set()).toList();
@@ -59,8 +63,7 @@ public record StartedRestore(Kube kube, RestoreState state) {
         it -> details.put(CLAIM_TEMPLATES + it.name(), join(it.claimTemplates().stream())));
     // Only the sidecar says what the cluster's domain is, and a read-only set has none.
     details.put(DOMAIN, sets.getFirst().domain());
-    details.put(
-        CREDENTIALS, join(parts.stream().flatMap(it -> it.credentials().stream()).map(Ref::name)));
+    details.put(CREDENTIALS, join(credentials.stream().map(Ref::name)));
     return new RestoreState(
         RestoreState.newId(),
         first.request().readOnly() ? RestoreState.Mode.AT : RestoreState.Mode.NEW_SET,
@@ -218,8 +221,31 @@ public record StartedRestore(Kube kube, RestoreState state) {
   }
 
   /**
-   * The Secrets with the user's credentials for the repository, which a healthy set does not need.
+   * The same for the set of {@code at}. It has its own CA and its own password for the sidecar's
+   * user, so the user's settings count only for another user.
+   *
+   * @param directory gets the files for TLS
    */
+  public MongodAccess temporaryAccess(
+      RuntimeTarget runtime, MongodAccess given, PrivateDirectory directory) {
+    MongoSet set = sets().getFirst();
+    ObjectNode statefulSet = kube.find(set.ref()).orElseThrow(set::gone);
+    MongodAccess own =
+        NewCredentials.access(
+            statefulSet,
+            restoring(statefulSet).orElseThrow(),
+            SidecarSecrets.readable(kube, set.namespace()),
+            directory);
+    Optional<Credentials> user =
+        given
+            .credentials()
+            .filter(it -> !it.isCertificate())
+            .filter(it -> !own.credentials().map(Credentials::user).equals(Optional.of(it.user())))
+            .or(own::credentials);
+    return runtime.access(set, () -> new MongodAccess(user, own.tls())).onLoopback();
+  }
+
+  /** The Secrets with credentials for the repository that a healthy set does not need. */
   List<Ref> credentials() {
     return state.names(CREDENTIALS).stream().map(it -> ref(Kind.SECRET, it)).toList();
   }

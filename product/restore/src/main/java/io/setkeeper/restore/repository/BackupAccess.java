@@ -4,6 +4,7 @@ import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.PodEditor;
+import io.setkeeper.manifests.pod.PodReferences;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.repository.restic.Repository;
@@ -35,12 +36,15 @@ record BackupAccess(
   private static final String ADDRESS = BackupDirectory.ADDRESS;
   private static final String PASSWORD = "RESTIC_PASSWORD";
 
-  /** Recreates what is lost, and returns the Secret that has got the storage credentials. */
+  /** Recreates what is lost, and returns the Secret that has got the command's storage keys. */
   Optional<String> restore(Container sidecar, SetRebuilder.Options options) {
     // The keys of a person often expire within hours, and restic would prefer them to an identity.
-    boolean hasIdentity = options.repository().isOpenedByIdentityOf(Container.of(container));
+    boolean hasOtherAccess =
+        options.hasOwnIdentity()
+            || options.repository().isOpenedByIdentityOf(Container.of(container))
+            || hasGivenKeys();
     RepositorySecret access =
-        hasIdentity ? options.repository().withoutKeys() : options.repository();
+        hasOtherAccess ? options.repository().withoutKeys() : options.repository();
     Map<String, String> missing = new TreeMap<>(access.variables());
     missing.remove(Repository.READ_ONLY);
     String address = missing.getOrDefault(ADDRESS, "");
@@ -60,7 +64,7 @@ record BackupAccess(
             .toList();
     lost.forEach(it -> contents.offer(it, ""));
     restoreReferences(missing, access.files());
-    Optional<Entry> storage = restoreSources(missing, lost);
+    restoreSources(missing, lost);
     // Only the repository that the command has read is known to be free of a running original.
     boolean isUnchecked = !sameAddress(configuredAddress(), parent);
     if (options.backups() != RestoreRequest.BackupMode.SEPARATE && hasSecondRepository()) {
@@ -69,7 +73,39 @@ record BackupAccess(
     if (isUnchecked || options.backups() == RestoreRequest.BackupMode.SEPARATE) {
       separate(options.now());
     }
-    return storage.map(Entry::object).filter(_ -> !hasIdentity);
+    return secretWithKeysOf(access);
+  }
+
+  private boolean hasGivenKeys() {
+    return contents.variables(container).keySet().stream()
+        .anyMatch(
+            it ->
+                RepositorySecret.isKey(it)
+                    && !givenWith(it).isEmpty()
+                    && !contents.variables(container).getOrDefault(it, "").isBlank());
+  }
+
+  /** It looks at what the backups will really get, wherever the pod template has put it. */
+  private Optional<String> secretWithKeysOf(RepositorySecret access) {
+    List<String> keys = access.keys();
+
+    Stream<JsonNode> volumes =
+        Container.of(container).volumeNames().flatMap(it -> pod.template().volume(it).stream());
+    return Stream.concat(Stream.of(container), volumes)
+        .flatMap(it -> new PodReferences(it).all())
+        .map(Entry::of)
+        .filter(it -> !contents.isGiven(it))
+        .filter(
+            it ->
+                contents.values(it).values().stream()
+                    .map(String::strip)
+                    .anyMatch(
+                        value ->
+                            keys.contains(value)
+                                || (RepositorySecret.hasPassword(value)
+                                    && access.address().startsWith(value))))
+        .map(Entry::object)
+        .findFirst();
   }
 
   private boolean hasSecondRepository() {
@@ -161,7 +197,7 @@ record BackupAccess(
   }
 
   /** The command's credentials are not mixed into a Secret of the user's that has the address. */
-  private Optional<Entry> restoreSources(Map<String, String> missing, List<Entry> lost) {
+  private void restoreSources(Map<String, String> missing, List<Entry> lost) {
     ObjectNode intact = withoutRedirection();
     new PodEditor.NamedList(intact, "envFrom")
         .removeIf(it -> PodEntries.required(it).anyMatch(lost::contains));
@@ -188,11 +224,10 @@ record BackupAccess(
       contents.fields(password.get()).put("immutable", true);
     }
     if (storage.isEmpty() && !missing.containsKey(ADDRESS) && !missing.containsKey(PASSWORD)) {
-      return Optional.empty();
+      return;
     }
     Entry secret = storage.orElseGet(() -> addSource("-backup"));
     missing.forEach((name, value) -> contents.offer(secret.with(name), value));
-    return Optional.of(secret);
   }
 
   /** A rotation appends its Secret to the sources, under any name. */

@@ -1,7 +1,9 @@
 package io.setkeeper.restore.repository;
 
+import io.setkeeper.manifests.model.ContainerVariables;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.PodReferences;
+import java.util.Optional;
 
 /**
  * An entry of a Secret or of a ConfigMap that a pod refers to.
@@ -21,6 +23,12 @@ record Entry(Kind kind, String object, String key) {
   /** Another entry of the same object. */
   Entry with(String other) {
     return new Entry(kind, object, other);
+  }
+
+  /** Reads the value. */
+  Optional<String> value(ContainerVariables.Sources sources) {
+    return ContainerVariables.data(new ContainerVariables.Source(kind, object, false), sources)
+        .map(data -> data.get(key));
   }
 
   @Override

@@ -46,7 +46,7 @@ public record OwnRepository(RepositoryAddress address, RepositorySecret secret) 
         variable ->
             Optional.ofNullable(all.get(variable))
                 .flatMap(path -> pod.ofFile(Container.of(container), path))
-                .flatMap(entry -> value(entry, sources));
+                .flatMap(entry -> entry.value(sources));
     Function<String, Optional<String>> value =
         variable ->
             file.apply(variable + "_FILE")
@@ -72,12 +72,6 @@ public record OwnRepository(RepositoryAddress address, RepositorySecret secret) 
     }
     password.ifPresent(it -> variables.put(RepositoryVariables.PASSWORD, it));
     return new OwnRepository(address, new RepositorySecret(variables, files));
-  }
-
-  private static Optional<String> value(Entry entry, ContainerVariables.Sources sources) {
-    return ContainerVariables.data(
-            new ContainerVariables.Source(entry.kind(), entry.object(), false), sources)
-        .map(data -> data.get(entry.key()));
   }
 
   private static CommandException unreadable(MongoSet set, String what) {

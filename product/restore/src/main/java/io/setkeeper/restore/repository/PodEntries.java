@@ -58,6 +58,11 @@ record PodEntries(ObjectNode pod) {
     return Fields.objects(container, "envFrom").stream().flatMap(PodEntries::required).toList();
   }
 
+  /** The same with the optional ones. */
+  static List<Entry> allSources(JsonNode container) {
+    return new PodReferences(container.path("envFrom")).all().map(Entry::of).toList();
+  }
+
   /** The entry that a variable takes its value from. */
   static Optional<Entry> ofVariable(JsonNode variable) {
     return new PodReferences(variable).all().map(Entry::of).findFirst();

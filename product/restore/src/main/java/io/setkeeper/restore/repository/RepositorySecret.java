@@ -7,17 +7,20 @@ import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.manifests.pod.BackupIdentity;
 import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.template.Container;
+import io.setkeeper.remote.Environment;
 import io.setkeeper.repository.restic.Repository;
 import io.setkeeper.repository.restic.RepositoryVariables;
 import io.setkeeper.status.backup.DirectRepositoryReader;
 import io.setkeeper.status.backup.RepositoryAddress;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -32,6 +35,16 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record RepositorySecret(
     Map<String, String> variables, Map<String, String> files, Optional<Long> receivedBefore) {
+  /** What follows the set's name in the name of the Secret. */
+  static final String SUFFIX = "-restore-repository";
+
+  private static final String AWS_FILE = "AWS_SHARED_CREDENTIALS_FILE";
+  private static final String AWS_TOKEN = "AWS_SESSION_TOKEN";
+  private static final List<String> AWS_KEYS =
+      List.of("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY", AWS_TOKEN);
+  private static final Set<String> EXPIRING =
+      Set.of(AWS_TOKEN, "GOOGLE_ACCESS_TOKEN", "AZURE_ACCOUNT_SAS");
+
   private static final String DIRECTORY = "/etc/setkeeper-repository";
 
   /** The variables that name a file with keys, and all that are of no use without that file. */
@@ -62,10 +75,59 @@ public record RepositorySecret(
         choice.receivedBefore());
   }
 
+  /** The same with only the address and the keys, which needs no password. */
+  public static RepositorySecret keysIn(Environment environment, RepositoryAddress address) {
+    Map<String, String> variables = new TreeMap<>(environment.variables());
+    variables
+        .keySet()
+        .removeIf(it -> !isKey(it) || !address.uses(it, false) || RepositoryAddress.namesFile(it));
+    variables.put(RepositoryVariables.ADDRESS, address.text());
+    return new RepositorySecret(variables, Map.of());
+  }
+
+  String address() {
+    return variables.getOrDefault(RepositoryVariables.ADDRESS, "");
+  }
+
+  static boolean hasPassword(String address) {
+    return !new RepositoryAddress(address).toString().equals(address);
+  }
+
+  /** Whether the keys are of a kind that is valid only for a limited time. */
+  public boolean expires() {
+    return EXPIRING.stream().anyMatch(it -> !variables.getOrDefault(it, "").isBlank());
+  }
+
+  /**
+   * The same with empty keys, so that restic uses the pod's cloud identity. The pods still refer to
+   * them, so {@link StorageKeyRenewal} can fill them in.
+   */
+  RepositorySecret withEmptyKeys() {
+    Map<String, String> empty = new TreeMap<>(variables);
+    empty.replaceAll((name, value) -> isKey(name) ? "" : value);
+    return new RepositorySecret(empty, withoutKeys().files(), receivedBefore);
+  }
+
+  /** The entries of the Secret that have keys, in each form in which a pod may read them. */
+  Map<String, String> keyEntries() {
+    Map<String, String> entries = new TreeMap<>(variables);
+    entries.putAll(files);
+    entries.keySet().removeIf(it -> !isKey(it));
+    if (entries.containsKey(AWS_KEYS.getFirst())) {
+      entries.put(AWS_FILE, awsProfile());
+    }
+    return entries;
+  }
+
+  private String awsProfile() {
+    return AWS_KEYS.stream()
+        .map(it -> it.toLowerCase(Locale.ROOT) + " = " + variables.getOrDefault(it, "") + "\n")
+        .collect(Collectors.joining("", "[default]\n", ""));
+  }
+
   /** Whether a container's cloud identity is one for this kind of storage. */
   boolean isOpenedByIdentityOf(Container backup) {
-    String address = variables.getOrDefault(RepositoryVariables.ADDRESS, "");
-    return BackupIdentity.storage(backup).filter(address::startsWith).isPresent();
+    return BackupIdentity.storage(backup).filter(address()::startsWith).isPresent();
   }
 
   /** The values of the storage's keys. */
@@ -105,7 +167,7 @@ public record RepositorySecret(
       PodEntries pod,
       SecretsAndConfigMaps contents) {
     // An earlier restore into the same namespace may have left one with other credentials.
-    Entry secret = unusedSecret(name + "-restore-repository", contents);
+    Entry secret = unusedSecret(name + SUFFIX, contents);
     PodEditor.env(container)
         .removeIf(it -> !PodEntries.ofVariable(it).stream().allMatch(contents::has));
     dropLostFiles(container, pod, contents);
@@ -125,9 +187,22 @@ public record RepositorySecret(
     PodEditor.NamedList env = PodEditor.env(container);
     env.remove(
         it -> it.startsWith("RESTIC_") || variables.containsKey(it) || files.containsKey(it));
+    Set<String> asVariables = new TreeSet<>(variables.keySet());
+    Set<String> asFiles = new TreeSet<>(files.keySet());
+    if (variables.containsKey(AWS_TOKEN)) {
+      // A running restic sees renewed keys only in a file, and would prefer variables to that.
+      env.remove(it -> it.equals(AWS_FILE) || it.equals("AWS_PROFILE"));
+      asVariables.removeIf(
+          it -> AWS_KEYS.contains(it) || it.equals(AWS_FILE) || it.equals("AWS_PROFILE"));
+      asFiles.add(AWS_FILE);
+      contents.offer(secret.with(AWS_FILE), awsProfile());
+    } else if (variables.containsKey(AWS_KEYS.getFirst())) {
+      env.remove(AWS_TOKEN::equals);
+      asVariables.add(AWS_TOKEN); // renewed keys may have one
+    }
     variables.forEach((key, value) -> contents.offer(secret.with(key), value));
     files.forEach((key, content) -> contents.offer(secret.with(key), content));
-    for (String key : new TreeSet<>(variables.keySet())) {
+    for (String key : asVariables) {
       ObjectNode variable = PodEditor.secretVariable(key, secret.object(), key);
       Json.with(variable, "valueFrom", "secretKeyRef").put("optional", true);
       env.add(variable);
@@ -137,7 +212,7 @@ public record RepositorySecret(
         cutoff ->
             env.remove(it -> it.startsWith(RepositoryVariables.SECOND))
                 .put(PodEditor.variable(Repository.RECEIVED_BEFORE, cutoff.toString())));
-    mountFiles(container, pod, BackupContainer.RESTORE_FILES, secret, files.keySet());
+    mountFiles(container, pod, BackupContainer.RESTORE_FILES, secret, asFiles);
   }
 
   /** Mounts a file from a Secret for each of these variables. */

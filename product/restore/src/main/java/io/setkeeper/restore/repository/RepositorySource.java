@@ -151,6 +151,11 @@ public record RepositorySource(
                 new LeakedCredentials(it.replaced(), users, it.backupSecrets(), it.inManifests()));
   }
 
+  /** The Secret in which the backups would keep the command's storage keys. */
+  public Optional<String> storedKeys() {
+    return sets.stream().flatMap(it -> it.notes().storedKeys().stream()).findFirst();
+  }
+
   private static StepReason command(SecretEntry entry) {
     return RestoreReason.READ_SECRET.with(entry.secret(), entry.key().replace(".", "\\."));
   }

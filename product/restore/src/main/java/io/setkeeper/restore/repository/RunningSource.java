@@ -57,16 +57,28 @@ public record RunningSource(
     StoredChoice choice =
         StoredChoice.read(
             repository.listing(), all -> select(all, deployment), request, text, notes);
+    RepositorySecret access =
+        RepositorySecret.of(repository, address, deployment.runtime().isLocal(), choice);
     return new RunningSource(
         LiveSource.of(deployment, deployment.environment(), clock, notes),
         choice,
-        RepositorySecret.of(repository, address, deployment.runtime().isLocal(), choice),
+        access.expires() && opensWithoutKeys(deployment, address) ? access.withEmptyKeys() : access,
         overrides,
         "--from " + ShellWord.of(repository.address().toString()) + repository.cutoffOption(),
         choice
             .receivedBefore()
             .flatMap(_ -> deployment.kube().find(deployment.users().ref()))
             .map(LeakedCredentials::of));
+  }
+
+  /** Whether it is the deployment's own repository, which its pods open with a cloud identity. */
+  private static boolean opensWithoutKeys(MongoDeployment deployment, RepositoryAddress address) {
+    try {
+      OwnRepository own = OwnRepository.read(deployment.kube(), deployment.users());
+      return own.address().equals(address) && own.secret().keys().isEmpty();
+    } catch (CommandException unreadable) {
+      return false;
+    }
   }
 
   /** The StatefulSets of a repository that belong to a deployment. */

@@ -6,6 +6,7 @@ import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.remote.CommandException;
+import io.setkeeper.remote.cluster.Manifest;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HashMap;
@@ -29,6 +30,14 @@ final class SecretsAndConfigMaps {
 
   SecretsAndConfigMaps(List<? extends JsonNode> given) {
     this.given = List.copyOf(given);
+  }
+
+  /** The items of a list don't say what they are, so these get the kind of their reference. */
+  static SecretsAndConfigMaps of(List<Manifest> objects) {
+    return new SecretsAndConfigMaps(
+        objects.stream()
+            .map(it -> it.object().deepCopy().put("kind", it.ref().type().kind()))
+            .toList());
   }
 
   private Optional<? extends JsonNode> given(Entry entry) {
@@ -136,7 +145,7 @@ final class SecretsAndConfigMaps {
     return object;
   }
 
-  private static String encoded(String text) {
+  static String encoded(String text) {
     return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
   }
 }

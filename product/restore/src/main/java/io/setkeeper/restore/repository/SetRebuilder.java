@@ -53,7 +53,7 @@ public final class SetRebuilder {
    * @param ipv6 whether the pods' first or only address is IPv6
    * @param caller the command's variables, which may have credentials
    * @param hosts the names of a restored set's members, for a certificate
-   * @param backups any mode but {@code AUTO}
+   * @param hasOwnIdentity whether the user has prepared a ServiceAccount that opens the repository
    */
   public record Options(
       boolean isLocal,
@@ -63,7 +63,21 @@ public final class SetRebuilder {
       Environment caller,
       Function<MongoSet, List<String>> hosts,
       Instant now,
-      RestoreRequest.BackupMode backups) {}
+      RestoreRequest.BackupMode backups,
+      boolean hasOwnIdentity) {
+    /** The options for pods with the original's ServiceAccount. */
+    public Options(
+        boolean isLocal,
+        boolean ipv6,
+        Overrides differences,
+        RepositorySecret repository,
+        Environment caller,
+        Function<MongoSet, List<String>> hosts,
+        Instant now,
+        RestoreRequest.BackupMode backups) {
+      this(isLocal, ipv6, differences, repository, caller, hosts, now, backups, false);
+    }
+  }
 
   /** The sets of a cluster share their contents, which are named after that owner. */
   SetRebuilder(LostSet lost, Options options, SecretsAndConfigMaps contents, String owner) {

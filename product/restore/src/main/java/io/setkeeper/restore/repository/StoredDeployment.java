@@ -213,12 +213,7 @@ public record StoredDeployment(
   }
 
   private RestoreRequest.BackupMode backups() {
-    if (!request.wantsBackups(originalNamespace())) {
-      return RestoreRequest.BackupMode.OFF;
-    }
-    return request.backups() == RestoreRequest.BackupMode.AUTO
-        ? RestoreRequest.BackupMode.ON
-        : request.backups();
+    return request.wantsBackups() ? request.backups() : RestoreRequest.BackupMode.OFF;
   }
 
   /** The base backup that limits the MongoDB version. */
@@ -331,14 +326,31 @@ public record StoredDeployment(
             isLocal,
             ipv6,
             differences,
-            RepositorySecret.of(repository, address, isLocal, choice),
+            preferringIdentity(RepositorySecret.of(repository, address, isLocal, choice), isLocal),
             environment,
             this::hosts,
             now,
             // A sandbox never writes to a repository that it has only been given to read.
-            isLocal ? RestoreRequest.BackupMode.OFF : backups());
+            isLocal ? RestoreRequest.BackupMode.OFF : backups(),
+            request.serviceAccount().isPresent() && !request.keepsStorageKeys());
     List<LostSet> all = lost.stream().map(it -> it.beside(existing)).toList();
     return RepositorySource.of(choice.windows(), choice.cluster(), all, options);
+  }
+
+  /**
+   * An identity outlasts keys that expire. It trusts only namespaces that the user knows, and no
+   * isolated repository trusts it.
+   */
+  private RepositorySecret preferringIdentity(RepositorySecret access, boolean isLocal) {
+    boolean mayWork =
+        !isLocal
+            && request.into().isPresent()
+            && choice.receivedBefore().isEmpty()
+            && PodTemplate.of(lost.getFirst().statefulSet())
+                .backup()
+                .filter(access::isOpenedByIdentityOf)
+                .isPresent();
+    return mayWork && access.expires() ? access.withEmptyKeys() : access;
   }
 
   private List<String> hosts(MongoSet set) {

@@ -164,7 +164,7 @@ class BackupContainerTest {
   }
 
   @Test
-  void aRestoredSetHasANamespaceOfItsOwnAndNoBackups() {
+  void aRestoredSetHasANamespaceOfItsOwnAndMayDeclineBackups() {
     ObjectNode original = statefulSet("");
     boolean added = add(original);
     ObjectNode service =
@@ -411,7 +411,9 @@ class BackupContainerTest {
   private static RestoreManifests restored(ObjectNode original, List<Manifest> around) {
     return RestoreManifests.of(
         new Original(MongoSet.of(original).orElseThrow(), original, around),
-        Requests.of(Instant.EPOCH, false, Optional.empty()),
+        Requests.of(Instant.EPOCH, false, Optional.empty())
+            .withBackups(RestoreRequest.BackupMode.OFF)
+            .withTtl(Optional.of(true)),
         new RestorePoint(Instant.parse("2026-12-17T14:03:07Z")),
         ZoneOffset.UTC);
   }

@@ -88,6 +88,7 @@ class CompleteSetTest {
   private boolean hasRelated = true;
   private String address = ADDRESS;
   private String password = "sesame";
+  private Optional<String> storedKeys = Optional.empty();
   private Optional<Long> cutoff = Optional.empty();
   private Optional<LeakedCredentials> leaked = Optional.empty();
 
@@ -118,7 +119,7 @@ class CompleteSetTest {
         .forEach(original::add);
     find(original, "Secret/shop-tls-active").putObject("data").put("ca.crt", "b2xk");
 
-    for (List<ObjectNode> restored : List.of(live(BackupMode.AUTO), lost(BackupMode.ON))) {
+    for (List<ObjectNode> restored : List.of(live(BackupMode.ON), lost(BackupMode.ON))) {
       assertThat(find(restored, "Secret/shop-tls-active").has("data")).isFalse();
       assertThat(pem(restored, "ca.crt").trusts(pem(restored, "tls-combined.pem"))).isTrue();
       assertThat(restored)
@@ -172,7 +173,7 @@ class CompleteSetTest {
         .put(Annotations.OPLOG_SIZE, "2Gi")
         .put(Annotations.OPLOG_RETENTION, "3d");
 
-    for (List<ObjectNode> restored : List.of(live(BackupMode.AUTO), lost(BackupMode.ON))) {
+    for (List<ObjectNode> restored : List.of(live(BackupMode.ON), lost(BackupMode.ON))) {
       assertThat(OplogAnnotations.of(find(restored, "StatefulSet/shop")).values())
           .containsValues("2Gi", "3d");
     }
@@ -182,7 +183,7 @@ class CompleteSetTest {
   void aTemporarySetHasTheExpandedSizeInItsClaimTemplate() {
     expandTo("3Ti");
 
-    assertThat(find(live(BackupMode.AUTO), "StatefulSet/shop").path("spec").toString())
+    assertThat(find(live(BackupMode.OFF), "StatefulSet/shop").path("spec").toString())
         .contains("3Ti");
   }
 
@@ -219,6 +220,30 @@ class CompleteSetTest {
         .containsEntry("RESTIC_PASSWORD", "sesame")
         .containsEntry("RESTIC_REST_PASSWORD", "mine")
         .doesNotContainKey(Repository.READ_ONLY);
+  }
+
+  @Test
+  void theCommandsKeysNeedConsentUnlessTheBackupsHaveOthersOrAreDeclined() {
+    var _ = lost(BackupMode.ON);
+    assertThat(storedKeys).contains("shop-backup");
+
+    assertThat(lost(BackupMode.OFF))
+        .filteredOn(it -> it.path("data").has("RESTIC_REST_PASSWORD"))
+        .map(CompleteSetTest::id)
+        .containsExactly("Secret/shop-restore-repository");
+    assertThat(storedKeys).isEmpty();
+
+    ObjectNode other = Meta.create("v1", "Secret", "prod", "shop-backup");
+    other.putObject("stringData").put("RESTIC_REST_USERNAME", "backups");
+    given = List.of(other);
+    assertThat(backupVariables(lost(BackupMode.ON)))
+        .containsEntry("RESTIC_REPOSITORY", ADDRESS)
+        .doesNotContainKey("RESTIC_REST_PASSWORD");
+    assertThat(storedKeys).isEmpty();
+
+    address = "rest:http://ann:hers@127.0.0.1/shop";
+    var _ = lost(BackupMode.ON);
+    assertThat(storedKeys).isPresent();
   }
 
   @Test
@@ -295,7 +320,7 @@ class CompleteSetTest {
 
   @Test
   void theOriginalsClientsReachAndVerifyASetInAnotherNamespace() {
-    List<ObjectNode> restored = live(BackupMode.AUTO);
+    List<ObjectNode> restored = live(BackupMode.ON);
     CertificateText ca = pem(CREATED, "ca.crt");
     CertificateText certificate = pem(restored, "tls-combined.pem");
 
@@ -318,12 +343,13 @@ class CompleteSetTest {
   void withoutTheCasKeyTheMembersAcceptTheOldCertificate() {
     original = CREATED.stream().filter(it -> !id(it).equals("Secret/shop-ca")).toList();
 
-    assertThat(live(BackupMode.AUTO).toString()).contains("--tlsAllowInvalidHostnames");
+    assertThat(live(BackupMode.ON).toString()).contains("--tlsAllowInvalidHostnames");
   }
 
   @ParameterizedTest
-  @CsvSource({"AUTO, false", "ON, true"})
-  void onlyAPermanentSetGetsBackupsMaintenanceAndTheCasKey(BackupMode mode, boolean isPermanent) {
+  @CsvSource({"OFF, false", "ON, true"})
+  void aSetGetsBackupsMaintenanceAndTheCasKeyUnlessTheUserDeclinesThem(
+      BackupMode mode, boolean isPermanent) {
     List<ObjectNode> restored = live(mode);
 
     assertThat(BackupContainer.in(find(restored, "StatefulSet/shop")).isPresent())
@@ -430,7 +456,8 @@ class CompleteSetTest {
     RepositorySource source =
         RepositorySource.of(List.of(new Window(0, 9000)), Optional.empty(), List.of(lost), options);
     leaked = source.leaked();
-    return restore(source, "prod", BackupMode.AUTO);
+    storedKeys = source.storedKeys();
+    return restore(source, "prod", BackupMode.ON);
   }
 
   private List<ObjectNode> live(BackupMode mode) {
@@ -523,7 +550,7 @@ class CompleteSetTest {
         .put(Annotations.SITE_REQUEST, "switch@7")
         .put(Annotations.REJOIN, "uid");
 
-    for (List<ObjectNode> restored : List.of(live(BackupMode.AUTO), lost(BackupMode.ON))) {
+    for (List<ObjectNode> restored : List.of(live(BackupMode.ON), lost(BackupMode.ON))) {
       assertThat(find(restored, "StatefulSet/shop").toString())
           .doesNotContain(Annotations.JOIN_PREFIX);
     }

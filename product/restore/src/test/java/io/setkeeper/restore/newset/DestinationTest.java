@@ -95,7 +95,8 @@ class DestinationTest {
   private StepResult open(Destination target, RestoreManifests objects) {
     return target.open(
         objects,
-        StartedRestore.describe(parts(objects), new RestorePoint(Instant.EPOCH), Invocation.NONE));
+        StartedRestore.describe(
+            parts(objects), List.of(), new RestorePoint(Instant.EPOCH), Invocation.NONE));
   }
 
   private static void abort(Destination target) {

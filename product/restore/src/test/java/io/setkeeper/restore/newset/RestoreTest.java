@@ -52,7 +52,8 @@ public class RestoreTest {
   private static final Instant NOW = Instant.parse("2026-12-17T14:04:00Z");
   private static final Instant SECOND = Instant.parse("2026-12-17T14:03:07Z");
   private static final Clock CLOCK = Clock.fixed(NOW, ZoneOffset.UTC);
-  private static final RestoreRequest REQUEST = Requests.of(SECOND, false, Optional.empty());
+  private static final RestoreRequest REQUEST =
+      Requests.of(SECOND, false, Optional.empty()).withBackups(RestoreRequest.BackupMode.OFF);
   private static final String COPY = "mongo-20261217-140307";
   private static final String NAMESPACE = "/api/v1/namespaces/" + COPY;
   public static final String SET =

@@ -346,7 +346,11 @@ class ShardedRestoreTest {
   void aClusterIsResumedOnlyOnceItsRoutersExistAndNeedsAShardForWrites() {
     List<RestoredPart> parts = plan(request(1500));
     RestoreState state =
-        StartedRestore.describe(parts, new RestorePoint(Instant.EPOCH), Invocation.NONE);
+        StartedRestore.describe(
+            parts,
+            parts.stream().flatMap(it -> it.credentials().stream()).toList(),
+            new RestorePoint(Instant.EPOCH),
+            Invocation.NONE);
     StartedRestore restore = new StartedRestore(kube, state);
 
     for (RestoredPart part : parts) {
