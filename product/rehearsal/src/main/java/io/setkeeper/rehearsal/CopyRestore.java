@@ -15,6 +15,7 @@ import io.setkeeper.restore.common.RestoreReason;
 import io.setkeeper.restore.newset.RestoreProcedure;
 import io.setkeeper.restore.newset.RestoredDeployment;
 import io.setkeeper.restore.newset.StartedRestore;
+import io.setkeeper.restore.repository.StorageKeyRenewal;
 import io.setkeeper.restore.state.RestoreState;
 import io.setkeeper.restore.state.RestoreStore;
 import io.setkeeper.status.problem.ProblemReader;
@@ -115,6 +116,10 @@ final class CopyRestore {
 
   /** Restores the copy, or resumes its restore, and then deletes the repository's credentials. */
   void run(OperationDriver driver) throws InterruptedException {
+    // The keys of an earlier command may have expired. These have just opened the repository.
+    new StorageKeyRenewal(at.kube(), source.access(), () -> true)
+        .onResume(source.place().namespace())
+        .forEach(it -> progress.println(wording().of(it)));
     RestoreProcedure restore =
         started()
             .map(

@@ -18,6 +18,7 @@ import io.setkeeper.restore.common.Original;
 import io.setkeeper.restore.common.ReferencedObjects;
 import io.setkeeper.restore.common.RestoreSource;
 import io.setkeeper.restore.repository.RebuiltSet;
+import io.setkeeper.restore.repository.RepositorySecret;
 import io.setkeeper.restore.repository.RepositorySource;
 import io.setkeeper.restore.repository.StoredDeployment;
 import io.setkeeper.status.backup.SetBackups;
@@ -36,6 +37,7 @@ import tools.jackson.databind.node.ObjectNode;
  * The source of a rehearsal's restore: what a repository has of a deployment, as an isolated copy.
  *
  * @param stored its request names the copy's namespace
+ * @param access what its restoring pods get
  * @param original the running deployment, if this Kubernetes cluster has it
  * @param usesAnyNode whether the pods have lost the rules that spread them
  * @param isScrubbed whether each replica set is restored with one member, for a {@link Scrub}
@@ -44,6 +46,7 @@ record CopySource(
     CopyPlace place,
     StoredDeployment stored,
     RepositorySource rebuilt,
+    RepositorySecret access,
     Optional<MongoDeployment> original,
     boolean usesAnyNode,
     boolean isScrubbed)

@@ -145,12 +145,13 @@ record CopySourceReader(
     if (!isLocal) {
       stored.checkImage();
     }
+    RepositorySecret lent = usesIdentity ? access.withoutKeys() : access;
     RepositorySource rebuilt =
         stored.withNewCredentials(
             at.kube(),
             isLocal,
             it -> !place.owns(it) && !Meta.kind(it).equals(Kind.NETWORK_POLICY.kind()),
-            usesIdentity ? access.withoutKeys() : access,
+            lent,
             choice.overrides(),
             notes);
     rebuilt.leftOut(isLocal).ifPresent(notes);
@@ -160,6 +161,7 @@ record CopySourceReader(
             place,
             stored,
             rebuilt,
+ lent,
             original,
             choice.overrides().anyNode(),
             request.scrub().isPresent());
