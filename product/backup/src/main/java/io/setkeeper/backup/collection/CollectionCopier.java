@@ -19,7 +19,6 @@ import java.util.stream.Collectors;
 import org.bson.BsonArray;
 import org.bson.BsonBoolean;
 import org.bson.BsonDocument;
-import org.bson.BsonInt32;
 import org.bson.BsonString;
 import org.bson.BsonValue;
 
@@ -42,6 +41,7 @@ record CollectionCopier(
     Consumer<String> out) {
   private static final int NAMESPACE_NOT_FOUND = 26;
   private static final int NAMESPACE_EXISTS = 48;
+  private static final int WIRE_VERSION_5_0 = 13;
   private static final int NAMES_SHOWN = 20;
   private static final String PENDING = "pendingIdentity";
 
@@ -164,8 +164,11 @@ record CollectionCopier(
     create(target(source), source.options());
   }
 
-  private void createCollection(CollectionInfo source) throws InterruptedException {
-    CollectionName target = target(source);
+  /** A copy under another name exists for comparison, so its documents must not expire. */
+  private void createCollection(CollectionInfo original) throws InterruptedException {
+    CollectionName target = target(original);
+    boolean omitsExpiry = original.expires() && !target.equals(original.name());
+    CollectionInfo source = omitsExpiry ? original.withoutExpiry(!canAddTtl()) : original;
     out.accept("Copying %s into the temporary collection %s".formatted(source.name(), temporary));
     BsonDocument options = source.options().clone();
     // Nothing may expire before the documents are counted.
@@ -213,7 +216,9 @@ record CollectionCopier(
       throw dropped(temporary);
     }
     lines.addFirst(target + ": restored " + Plural.of(count, "document") + WorkerProtocol.RENAMED);
-    if (source.expires()) {
+    if (omitsExpiry) {
+      original.expiryCommands(target).forEach(it -> lines.add(expiryNote(target, it)));
+    } else if (source.expires()) {
       lines.add(expiryWarning(target));
     }
     checkpoint.write(
@@ -226,6 +231,12 @@ record CollectionCopier(
             .append("to", new BsonString(target.toString()))
             .append("dropTarget", BsonBoolean.FALSE);
     live.write("admin", rename, Set.of(NAMESPACE_EXISTS, NAMESPACE_NOT_FOUND));
+  }
+
+  /** Whether {@code collMod} can make an existing index a TTL index. */
+  private boolean canAddTtl() throws InterruptedException {
+    BsonDocument hello = live.retry(_ -> live.send("admin", BsonDocument.parse("{hello: 1}")));
+    return hello.getNumber("maxWireVersion").intValue() > WIRE_VERSION_5_0;
   }
 
   private void create(CollectionName name, BsonDocument options) throws InterruptedException {
@@ -252,7 +263,7 @@ record CollectionCopier(
                         .equals(fields))
             .map(BsonDocument::clone)
             .toList();
-    indexes.forEach(it -> it.replace(CollectionInfo.TTL, new BsonInt32(Integer.MAX_VALUE)));
+    indexes.forEach(it -> it.replace(CollectionInfo.TTL, CollectionInfo.LONGEST_TTL));
     if (!indexes.isEmpty()) {
       buildIndexes(temporary, indexes);
     }
@@ -412,8 +423,13 @@ record CollectionCopier(
   }
 
   private static String expiryWarning(CollectionName name) {
-    return "Warning: the TTL of %s deletes restored documents that have expired. To read those, use setkeeper at"
+    return "Warning: the TTL of %s deletes restored documents that have expired. To keep those, restore the collection under a new name with --as"
         .formatted(name);
+  }
+
+  private static String expiryNote(CollectionName name, BsonDocument command) {
+    return "%s: the TTL is omitted, so no document expires. To set it, run in mongosh: db.getSiblingDB(\"%s\").runCommand(%s)"
+        .formatted(name, name.database(), command.toJson());
   }
 
   private static String nameOf(BsonDocument index) {

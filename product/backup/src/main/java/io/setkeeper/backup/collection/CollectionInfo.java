@@ -1,6 +1,7 @@
 package io.setkeeper.backup.collection;
 
 import io.setkeeper.repository.collection.CollectionName;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -10,7 +11,9 @@ import org.bson.BsonArray;
 import org.bson.BsonBoolean;
 import org.bson.BsonDocument;
 import org.bson.BsonDouble;
+import org.bson.BsonInt32;
 import org.bson.BsonInt64;
+import org.bson.BsonString;
 import org.bson.BsonValue;
 
 /**
@@ -27,6 +30,7 @@ record CollectionInfo(
     Optional<BsonDocument> sharding,
     boolean hasZones) {
   static final String TTL = "expireAfterSeconds";
+  static final BsonInt32 LONGEST_TTL = new BsonInt32(Integer.MAX_VALUE);
   private static final String USE_AS = ". Choose another name with --as";
 
   BsonDocument options() {
@@ -48,6 +52,40 @@ record CollectionInfo(
 
   boolean expires() {
     return options().containsKey(TTL) || indexes.stream().anyMatch(it -> it.containsKey(TTL));
+  }
+
+  /**
+   * The same collection, in which no document expires.
+   *
+   * @param keepsTtlIndexes whether they stay, with the longest TTL
+   */
+  CollectionInfo withoutExpiry(boolean keepsTtlIndexes) {
+    BsonDocument options = options().clone();
+    options.remove(TTL);
+    List<BsonDocument> plain = indexes.stream().map(BsonDocument::clone).toList();
+    for (BsonDocument index : plain) {
+      if (index.remove(TTL) != null && keepsTtlIndexes) {
+        index.append(TTL, LONGEST_TTL);
+      }
+    }
+    return new CollectionInfo(
+        name, entry.clone().append("options", options), plain, sharding, hasZones);
+  }
+
+  /** The commands that give a collection of its database the TTLs of this one. */
+  List<BsonDocument> expiryCommands(CollectionName target) {
+    BsonDocument collMod = new BsonDocument("collMod", new BsonString(target.collection()));
+    List<BsonDocument> commands = new ArrayList<>();
+    if (options().containsKey(TTL)) {
+      commands.add(collMod.clone().append(TTL, options().get(TTL)));
+    }
+    for (BsonDocument index : indexes) {
+      if (index.containsKey(TTL)) {
+        BsonDocument change = new BsonDocument("name", index.get("name"));
+        commands.add(collMod.clone().append("index", change.append(TTL, index.get(TTL))));
+      }
+    }
+    return commands;
   }
 
   /** Why this can't be restored under a name; empty if it can. */

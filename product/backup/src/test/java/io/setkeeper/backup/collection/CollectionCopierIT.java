@@ -15,6 +15,7 @@ import io.setkeeper.repository.history.BaseBackup;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -97,6 +98,16 @@ class CollectionCopierIT {
     assertThat(copy("*", false).inserted()).isEqualTo(hasClustered ? 6 : 5);
 
     assertThat(catalog().names(live)).isEqualTo(catalog().names(past));
+    if (hasClustered) {
+      assertThat(info(live, "orders").expires()).isFalse();
+      assertThat(info(live, "clustered").expires()).isFalse();
+    }
+    String prefix = "db.getSiblingDB(\"%s\").runCommand(".formatted(live);
+    List<String> notes = log.stream().filter(it -> it.contains(prefix)).toList();
+    assertThat(notes).hasSize(hasClustered ? 2 : 1);
+    for (String note : notes) {
+      run(live, note.substring(note.indexOf(prefix) + prefix.length(), note.length() - 1));
+    }
     for (String name :
         catalog().names(past).stream().filter(it -> !it.equals("system.views")).toList()) {
       assertThat(info(live, name).options()).isEqualTo(info(past, name).options());
@@ -104,7 +115,32 @@ class CollectionCopierIT {
           .containsExactlyInAnyOrderElementsOf(info(past, name).indexes());
       assertThat(bytes(live, name)).isEqualTo(bytes(past, name));
     }
-    assertThat(log).anyMatch(it -> it.startsWith("Warning: the TTL of " + live + ".orders"));
+  }
+
+  @Test
+  @Tag("long")
+  void aCollectionKeepsItsTtlUnderItsOwnName() throws Exception {
+    run(
+        past,
+        "{createIndexes: 'orders', indexes: [{name: 't', key: {at: 1}, expireAfterSeconds: 9}]}");
+    CollectionName name = new CollectionName(past, "orders");
+    CollectionSelection selection = new CollectionSelection(name, name, false, List.of());
+    try (BackedUpMongod other =
+        new BackedUpMongod(Files.createDirectory(directory.resolve("other")))) {
+      var _ =
+          new CollectionCopier(
+                  catalog(),
+                  new LiveDeployment(other.client(), log::add),
+                  selection,
+                  WorkerProtocol.temporary(selection, "test"),
+                  new Checkpoint(directory),
+                  log::add)
+              .run();
+
+      assertThat(new CatalogReader(other.client()).find(name).orElseThrow().indexes())
+          .isEqualTo(info(past, "orders").indexes());
+    }
+    assertThat(log).anyMatch(it -> it.startsWith("Warning: the TTL of " + name));
   }
 
   @Test
