@@ -58,8 +58,9 @@ public record BackupSettings(Map<String, String> environment) {
   public static final String RESTORE_TO = "SETKEEPER_RESTORE_TO";
 
   /**
-   * The target as {@code before:SECONDS,INCREMENT}. It replaces {@link #RESTORE_TO}, so that an
-   * earlier version fails instead of restoring the whole second, with the accident.
+   * The target as {@code before:SECONDS,INCREMENT}, or with a replica set. It replaces {@link
+   * #RESTORE_TO}, so that an earlier version fails instead of restoring the whole second, with the
+   * accident.
    */
   public static final String RESTORE_BEFORE = "SETKEEPER_RESTORE_BEFORE";
 
@@ -257,7 +258,7 @@ public record BackupSettings(Map<String, String> environment) {
     if (before.isEmpty()) {
       return Limit.endOf(Long.parseLong(required(RESTORE_TO)));
     }
-    return Limit.parseBefore(before)
+    return Limit.parse(before)
         .orElseThrow(
             () ->
                 new BackupFailure(

@@ -154,9 +154,11 @@ public record Agent(BackupSettings settings, Path work) {
               archiver::reopen,
               InstantSource.system());
       Retries retries = new Retries(schedule.every(), work.resolve("failed-copies"));
+      RetentionGuard guard = new RetentionGuard(repository, settings.keep(), false);
       RetentionTask retention =
           new RetentionTask(
               settings.keep(),
+              guard::load,
               schedule.zone(),
               store,
               catalog,
@@ -210,6 +212,14 @@ public record Agent(BackupSettings settings, Path work) {
                     threads.add(
                         start("second-integrity", () -> it.run(follower::hasBackups, mongod))));
         threads.add(start("losses", losses::run));
+        RetentionWatch retentions =
+            new RetentionWatch(
+                guard,
+                follower.guard(),
+                catalog,
+                archiver::active,
+                () -> askSidecar(SidecarPaths.ACKNOWLEDGED_LOSS, ""));
+        threads.add(start("retention", retentions::run));
         DataWatch data = new DataWatch(new StoredFiles(repository), catalog, losses);
         threads.add(start("data", () -> data.run(mongod)));
         if (settings.hasRestoreTestJob()) {

@@ -6,6 +6,7 @@ import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.mongodb.backup.BackupLoss;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.BaseBackupProgress;
+import io.setkeeper.mongodb.backup.HeldRetention;
 import io.setkeeper.mongodb.backup.Integrity;
 import io.setkeeper.mongodb.backup.RecoveryTime;
 import io.setkeeper.mongodb.backup.RestoreTestResult;
@@ -74,6 +75,7 @@ final class BackupCatalog {
   private Optional<SecondReport> second = Optional.empty();
   private Optional<BackupLoss> loss = Optional.empty();
   private Optional<Instant> seen = Optional.empty();
+  private List<HeldRetention> heldRetentions = List.of();
   private long losses;
   private long term;
   private List<Window> atTakeover = List.of();
@@ -170,6 +172,13 @@ final class BackupCatalog {
   synchronized void hasLoss(Optional<BackupLoss> now) {
     if (!now.equals(loss)) {
       loss = now;
+      report();
+    }
+  }
+
+  synchronized void hasHeldRetentions(List<HeldRetention> now) {
+    if (!now.equals(heldRetentions)) {
+      heldRetentions = now;
       report();
     }
   }
@@ -398,7 +407,7 @@ final class BackupCatalog {
   synchronized BackupReport state() {
     return new BackupReport(
         Instant.EPOCH,
-        backups.windows(),
+        backups.clearWindows(),
         backups.copies().stream()
             .reduce((_, later) -> later)
             .map(copy -> Instant.ofEpochSecond(copy.at().seconds())),
@@ -416,6 +425,8 @@ final class BackupCatalog {
         loss,
         // Without backups, a report that changes every minute would pass for progress.
         seen.filter(_ -> !backups.windows().isEmpty()),
-        !hasRestoreTest);
+        !hasRestoreTest,
+        backups.unclear(),
+        heldRetentions);
   }
 }

@@ -127,6 +127,10 @@ final class RepositoryFollower {
                 state -> damage = state.damage()));
   }
 
+  Optional<RetentionGuard> guard() {
+    return second.map(SecondRepository::guard);
+  }
+
   /** What the second repository of config servers had of their cluster when it was last read. */
   Optional<ClusterBackups> cluster() {
     return second.flatMap(SecondRepository::cluster);

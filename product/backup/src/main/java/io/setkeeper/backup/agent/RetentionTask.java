@@ -37,7 +37,13 @@ final class RetentionTask {
    */
   private static final Duration BETWEEN_ROUNDS = Duration.ofMinutes(1);
 
-  private final Retention kept;
+  /** The source of the retention that applies, which can be longer than the setting. */
+  interface Rule {
+    Retention load(String set, Backups backups) throws InterruptedException;
+  }
+
+  private final Retention wanted;
+  private final Rule rule;
   private final ZoneId zone;
   private final BackupStore store;
   private final BackupCatalog catalog;
@@ -58,13 +64,16 @@ final class RetentionTask {
   /**
    * A task that is due.
    *
+   * @param wanted the setting
+   * @param rule is asked before each deletion
    * @param zone decides where a day ends
    * @param isUnfinished whether the last base backup or its restore test was not completed
    * @param isSharded whether the set belongs to a sharded cluster
    * @param refresh does a {@link BackupCatalog#refresh}, or fails if nothing may be deleted
    */
   RetentionTask(
-      Retention kept,
+      Retention wanted,
+      Rule rule,
       ZoneId zone,
       BackupStore store,
       BackupCatalog catalog,
@@ -72,7 +81,8 @@ final class RetentionTask {
       BooleanSupplier isSharded,
       BiConsumer<Backups, Backups> refresh,
       InstantSource clock) {
-    this.kept = kept;
+    this.wanted = wanted;
+    this.rule = rule;
     this.zone = zone;
     this.store = store;
     this.catalog = catalog;
@@ -143,7 +153,7 @@ final class RetentionTask {
   private void deleteExpired(String set, Instant now) throws InterruptedException {
     boolean sharded = isSharded.getAsBoolean();
     Backups known = catalog.backups();
-    Set<String> expired = Set.copyOf(known.dispensable(set, now, kept, zone, sharded));
+    Set<String> expired = Set.copyOf(known.dispensable(set, now, wanted, zone, sharded));
     if (expired.isEmpty() && known.earlier(set).isEmpty() && !isUnfinished.getAsBoolean()) {
       return;
     }
@@ -152,6 +162,7 @@ final class RetentionTask {
       store.checkDeletable();
     }
     refresh();
+    Retention kept = rule.load(set, catalog.backups());
     Set<String> spared = catalog.loss().isPresent() ? spared(set) : Set.of();
     List<String> ids =
         catalog.backups().dispensable(set, now, kept, zone, sharded).stream()

@@ -59,7 +59,7 @@ final class SecondRepository {
   /** A snapshot that could not be copied. */
   private record Failure(String why, Instant at, Duration pause) {}
 
-  private final BackupSettings settings;
+  private final RetentionGuard guard;
   private final String address;
   private final Repository first;
   private final Repository second;
@@ -89,13 +89,13 @@ final class SecondRepository {
       BackupSettings ofFirst, Path work, BooleanSupplier isTakingBackup, InstantSource clock) {
     RepositoryVariables both = new RepositoryVariables(ofFirst.environment());
     RepositoryVariables own = both.second().orElseThrow();
-    this.settings = new BackupSettings(own.all());
     this.address = own.address();
     this.first = new Repository(both.all(), ofFirst.of(), work.resolve("restic")).withoutLocks();
     this.second =
         new Repository(own.all(), ofFirst.of(), work.resolve("restic"))
             .withStrictListings()
             .withoutLocks();
+    this.guard = new RetentionGuard(second, new BackupSettings(own.all()).keep(), true);
     this.directory = work.resolve("second");
     this.copier =
         new SnapshotCopier(
@@ -109,6 +109,10 @@ final class SecondRepository {
 
   Repository repository() {
     return second;
+  }
+
+  RetentionGuard guard() {
+    return guard;
   }
 
   /** Any thread may call this. */
@@ -144,8 +148,14 @@ final class SecondRepository {
   boolean round(Source source, Consumer<SecondReport> out) throws InterruptedException {
     boolean hasMore = false;
     try {
-      CopyPlan.Side own = listed.isPresent() ? listed.get() : open(source);
+      boolean isKnown = listed.isPresent();
+      CopyPlan.Side own = isKnown ? listed.get() : open(source);
       CopyPlan plan = plan(source, listFirst(source), own);
+      if (!isKnown) {
+        // Only the first plan shows that this is not the first repository.
+        var _ = guard.load(source.set(), own.of(first.of()).backups());
+        plan = plan(source, plan.first(), own);
+      }
       fault = "";
       for (List<String> batch : batches(plan.first(), heldBack(plan))) {
         if (plan.first().baseBackups().containsAll(batch)) {
@@ -174,7 +184,7 @@ final class SecondRepository {
             from,
             to,
             source.set(),
-            settings.keep(),
+            guard.kept(),
             clock.instant().atZone(ZoneId.systemDefault()),
             source.isSharded());
     if (plan.isSameRepository()) {
@@ -272,7 +282,7 @@ final class SecondRepository {
     try {
       hasUnusedData |= !Collections.disjoint(ids, plan.second().baseBackups());
       second.delete(ids);
-      windows = plan.second().of(first.of()).backups().without(ids).windows();
+      windows = plan.second().of(first.of()).backups().without(ids).clearWindows();
       hasUnusedData = hasUnusedData && second.prune();
       nextExpiry = hasUnusedData ? clock.instant() : nextExpiry;
       retentionFault = "";
@@ -299,7 +309,7 @@ final class SecondRepository {
   private CopyPlan.Side list(Source source) throws InterruptedException {
     CopyPlan.Side side = new Inventory(second).side(statefulSets(source));
     listed = Optional.of(side);
-    windows = side.of(first.of()).backups().windows();
+    windows = side.of(first.of()).backups().clearWindows();
     return side;
   }
 

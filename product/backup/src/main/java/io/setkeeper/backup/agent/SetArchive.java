@@ -13,7 +13,7 @@ import java.time.InstantSource;
  * oplog, and the caller saves that at an interval.
  *
  * <p>A save has all entries of its segment, so the repository can drop the saves before it. A
- * segment ends after an hour, or when it is full. Then its files are deleted here.
+ * segment ends after an hour or an election, or when it is full. Then its files are deleted here.
  */
 final class SetArchive {
   /** Larger segments need more disk. Smaller ones make more snapshots, which slow restic down. */
@@ -106,7 +106,9 @@ final class SetArchive {
     savedTo = ready.to();
     isBehind = savedTo.compareTo(read) < 0;
     trouble.isOver(Step.SAVING);
-    if (feed.saved(clock.instant().isAfter(segmentEnd))) {
+    // The end of this segment shows for good that the set was in service in the new term.
+    boolean hasNewTerm = ready.from().term() != ready.to().term();
+    if (feed.saved(hasNewTerm || clock.instant().isAfter(segmentEnd))) {
       segmentEnd = clock.instant().plus(SEGMENT);
     }
     return true;

@@ -170,6 +170,7 @@ class BackupCatalogTest {
     RetentionTask retention =
         new RetentionTask(
             Retention.parse("1d"),
+            (_, _) -> Retention.parse("1d"),
             ZoneOffset.UTC,
             new ResticStore(unusable),
             catalog,

@@ -101,6 +101,7 @@ class LossWatchIT {
     RetentionTask retention() {
       return new RetentionTask(
           kept,
+          (_, _) -> kept,
           ZoneId.systemDefault(),
           new ResticStore(repository),
           catalog,

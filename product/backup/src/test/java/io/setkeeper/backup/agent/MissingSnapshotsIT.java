@@ -140,6 +140,7 @@ class MissingSnapshotsIT {
   private void tidy() throws InterruptedException {
     new RetentionTask(
             Retention.parse("1d,monthly=2"),
+            (_, _) -> Retention.parse("1d,monthly=2"),
             ZoneOffset.UTC,
             new ResticStore(repository),
             catalog,

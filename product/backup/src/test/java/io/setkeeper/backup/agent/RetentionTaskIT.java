@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.setkeeper.backup.disk.DataFiles;
 import io.setkeeper.core.backup.Retention;
 import io.setkeeper.core.state.OpTime;
+import io.setkeeper.mongodb.backup.HeldRetention;
 import io.setkeeper.repository.BackupSettings;
+import io.setkeeper.repository.history.Backups;
 import io.setkeeper.repository.history.BaseBackup;
 import io.setkeeper.repository.history.Description;
 import io.setkeeper.repository.history.RecoveryPlan;
@@ -75,6 +77,7 @@ class RetentionTaskIT {
 
     new RetentionTask(
             kept,
+            (_, _) -> kept,
             ZoneOffset.UTC,
             new ResticStore(repository),
             catalog,
@@ -100,6 +103,93 @@ class RetentionTaskIT {
     }
     assertThat(inventory.read(described)).isEqualTo("{}");
     assertThat(PendingUpload.leftovers(repository)).isEmpty();
+  }
+
+  @Test
+  void aShorterRetentionDeletesNothingUntilItIsAcknowledgedAndThatWorksOnce() throws Exception {
+    Repository repository = withFourNights();
+    var _ = guard(repository, "1d,monthly=2").load("rs", Backups.NONE);
+
+    RetentionGuard outdated = guard(repository, "2d");
+    assertThat(tidy(repository, outdated, "2d")).containsExactly("01-31", "02-09", "02-10");
+    HeldRetention held = outdated.held().orElseThrow();
+    assertThat(held.kept()).isEqualTo("2d,monthly=2");
+
+    RetentionGuard other = guard(repository, "1d");
+    var _ = other.load("rs", repository.list());
+    other.acknowledge(held.token());
+    outdated.acknowledge("2026-02-10T04:00:00Z");
+    assertThat(other.held()).isPresent();
+    assertThat(outdated.held()).contains(held);
+
+    outdated.acknowledge("another " + held.token());
+    assertThat(outdated.held()).isEmpty();
+    assertThat(guard(repository, "2d").load("rs", Backups.NONE)).hasToString("2d");
+
+    var _ = guard(repository, "30d").load("rs", Backups.NONE);
+    var _ = outdated.load("rs", Backups.NONE);
+    outdated.acknowledge(held.token());
+    assertThat(outdated.kept()).hasToString("30d");
+    outdated.afterLoss("rs", Backups.NONE);
+    assertThat(guard(repository, "1d").load("rs", Backups.NONE)).hasToString("30d");
+    assertThat(guard(repository, "1d").load("restored", Backups.NONE)).hasToString("1d");
+  }
+
+  /** Up to format 6, a repository has no retention. */
+  @Test
+  void theBackupsOfAnOlderRepositoryShowThatItsRetentionWasLonger() throws Exception {
+    Repository repository = withFourNights();
+    backUp(repository, "rs", "2026-02-08");
+    assertThat(repository.list().outlasts("rs", Retention.DEFAULT, ZoneOffset.UTC)).isFalse();
+
+    RetentionGuard guard = guard(repository, "1d");
+    assertThat(tidy(repository, guard, "1d")).hasSize(5);
+    assertThat(guard.held().orElseThrow().text()).endsWith("none of them expires");
+
+    guard.acknowledge(guard.held().orElseThrow().token());
+    assertThat(tidy(repository, guard, "1d")).containsExactly("02-09", "02-10");
+  }
+
+  private Repository withFourNights() throws Exception {
+    Repository repository =
+        new Repository(
+            Map.of(
+                "RESTIC_REPOSITORY",
+                directory.resolve("repository").toString(),
+                "RESTIC_PASSWORD",
+                "secret"),
+            "shop/mongo",
+            directory.resolve("work"));
+    repository.create();
+    for (String day : List.of("2026-01-30", "2026-01-31", "2026-02-09", "2026-02-10")) {
+      backUp(repository, "rs", day);
+    }
+    return repository;
+  }
+
+  private static RetentionGuard guard(Repository repository, String setting) {
+    return new RetentionGuard(repository, Retention.parse(setting), false);
+  }
+
+  /** Applies a retention, and returns the days of the base backups that are left. */
+  private static List<String> tidy(Repository repository, RetentionGuard guard, String setting)
+      throws InterruptedException {
+    BackupCatalog catalog = new BackupCatalog(_ -> {});
+    catalog.begin(repository.list(), Optional.of("rs"));
+    new RetentionTask(
+            Retention.parse(setting),
+            guard::load,
+            ZoneOffset.UTC,
+            new ResticStore(repository),
+            catalog,
+            () -> false,
+            () -> false,
+            catalog::refresh,
+            InstantSource.system())
+        .afterCopy("rs", Instant.parse("2026-02-11T04:00:00Z"));
+    return repository.list().copies().stream()
+        .map(it -> Instant.ofEpochSecond(it.at().seconds()).toString().substring(5, 10))
+        .toList();
   }
 
   private Path fetched(Repository repository, String id) throws Exception {

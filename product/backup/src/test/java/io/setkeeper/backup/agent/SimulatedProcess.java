@@ -63,9 +63,11 @@ final class SimulatedProcess implements Duty, BaseBackupSource {
             (path, text) -> world.sidecar(ordinal, path, text),
             archiver::reopen,
             time);
+    Retention applied = world.has(Mutant.DELETES_TOO_EARLY) ? new Retention(TICK, 0, 0, 0) : kept;
     RetentionTask retention =
         new RetentionTask(
-            world.has(Mutant.DELETES_TOO_EARLY) ? new Retention(TICK, 0, 0, 0) : kept,
+            applied,
+            (_, _) -> applied,
             SCHEDULE.zone(),
             store,
             catalog,

@@ -26,6 +26,10 @@ public record Retention(Duration period, int daily, int weekly, int monthly) {
   public static final Retention DEFAULT = new Retention(Duration.ofDays(14), 0, 0, 0);
 
   private static final int MOST = 3660;
+
+  /** The longest retention, which covers every other one. */
+  public static final Retention LONGEST = new Retention(Duration.ofDays(MOST), MOST, MOST, MOST);
+
   private static final String PERIOD = "the period";
   private static final Pattern COUNT = Pattern.compile("(daily|weekly|monthly)=([0-9]{1,9})");
 
@@ -69,6 +73,20 @@ public record Retention(Duration period, int daily, int weekly, int monthly) {
         parts.getOrDefault("daily", 0L).intValue(),
         parts.getOrDefault("weekly", 0L).intValue(),
         parts.getOrDefault("monthly", 0L).intValue());
+  }
+
+  /** The shortest retention that keeps all that either one keeps. */
+  public Retention union(Retention other) {
+    return new Retention(
+        period.compareTo(other.period) < 0 ? other.period : period,
+        Math.max(daily, other.daily),
+        Math.max(weekly, other.weekly),
+        Math.max(monthly, other.monthly));
+  }
+
+  /** Whether neither its period nor one of its counts is smaller than the other's. */
+  public boolean covers(Retention other) {
+    return union(other).equals(this);
   }
 
   private static IllegalArgumentException mistake(String fault) {

@@ -209,7 +209,10 @@ public final class Annotations {
   /** The ordinals of the members that must not be seeded, separated by commas, or {@code all}. */
   public static final String INITIAL_SYNC = "backup.setkeeper.io/initial-sync";
 
-  /** The time at which the acknowledged loss of backups was noticed. */
+  /**
+   * The time at which the acknowledged loss of backups was noticed, or the tokens of an
+   * acknowledged shorter retention.
+   */
   public static final String ACKNOWLEDGED_LOSS = "backup.setkeeper.io/acknowledged-loss";
 
   /** The unfinished change of the backup repositories or of their passwords. */

@@ -43,6 +43,8 @@ import org.bson.json.JsonParseException;
  * @param loss empty if there is none, or if it is acknowledged
  * @param seen when the repository was last seen to have these backups; empty if it is not known
  * @param isRestoreTestDisabled whether the user has turned the test off; there is no result then
+ * @param unclear the seconds that can be restored only with the ID of a replica set
+ * @param heldRetentions the shorter retentions that nobody has acknowledged
  */
 @RecordBuilder
 public record BackupReport(
@@ -62,7 +64,9 @@ public record BackupReport(
     Optional<SecondReport> second,
     Optional<BackupLoss> loss,
     Optional<Instant> seen,
-    boolean isRestoreTestDisabled)
+    boolean isRestoreTestDisabled,
+    List<UnclearTime> unclear,
+    List<HeldRetention> heldRetentions)
     implements BackupReportBuilder.With {
   /** The most windows, and the most earlier sets, in a report: an annotation can't be large. */
   public static final int MOST = 50;
@@ -92,6 +96,8 @@ public record BackupReport(
   public BackupReport {
     windows = last(windows);
     earlier = last(earlier);
+    unclear = last(unclear);
+    heldRetentions = List.copyOf(heldRetentions);
     maintenanceFaults = List.copyOf(maintenanceFaults);
   }
 
@@ -119,7 +125,9 @@ public record BackupReport(
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
-        false);
+        false,
+        List.of(),
+        List.of());
   }
 
   static <T> List<T> last(List<T> all) {
@@ -190,8 +198,7 @@ public record BackupReport(
                               Duration.ofSeconds(number(p, "seconds")),
                               p.getString("fault").getValue())),
               reason(json, "trouble"),
-              json.getArray("earlier", new BsonArray()).stream()
-                  .map(BsonValue::asDocument)
+              parts(json, "earlier")
                   .map(set -> new EarlierSet(set.getString("id").getValue(), readWindow(set)))
                   .toList(),
               json.getString("snapshotFault", new BsonString("")).getValue(),
@@ -208,7 +215,9 @@ public record BackupReport(
               part(json, "second").map(SecondReport::read),
               part(json, "loss").map(BackupLoss::read),
               json.containsKey("seen") ? Optional.of(time(json, "seen")) : Optional.empty(),
-              json.getBoolean("proofDisabled", BsonBoolean.FALSE).getValue()));
+              json.getBoolean("proofDisabled", BsonBoolean.FALSE).getValue(),
+              parts(json, "unclear").map(UnclearTime::read).toList(),
+              parts(json, "heldRetentions").map(HeldRetention::read).toList()));
     } catch (JsonParseException | BsonInvalidOperationException | DateTimeException none) {
       return Optional.empty();
     }
@@ -228,6 +237,10 @@ public record BackupReport(
 
   static Optional<BsonDocument> part(BsonDocument json, String field) {
     return json.containsKey(field) ? Optional.of(json.getDocument(field)) : Optional.empty();
+  }
+
+  private static Stream<BsonDocument> parts(BsonDocument json, String field) {
+    return json.getArray(field, new BsonArray()).stream().map(BsonValue::asDocument);
   }
 
   /** Why a base backup was not made. The reader adds the advice that fits the set. */
@@ -262,6 +275,14 @@ public record BackupReport(
       earlier.forEach(
           set -> sets.add(document(set.seconds()).append("id", new BsonString(set.id()))));
       json.append("earlier", sets);
+    }
+    if (!unclear.isEmpty()) {
+      json.append("unclear", new BsonArray(unclear.stream().map(UnclearTime::document).toList()));
+    }
+    if (!heldRetentions.isEmpty()) {
+      json.append(
+          "heldRetentions",
+          new BsonArray(heldRetentions.stream().map(HeldRetention::document).toList()));
     }
     if (!snapshotFault.isEmpty()) {
       json.append("snapshotFault", new BsonString(snapshotFault));

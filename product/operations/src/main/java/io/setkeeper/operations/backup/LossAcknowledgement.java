@@ -5,12 +5,15 @@ import io.setkeeper.engine.AnnotationPatch;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.mongodb.backup.BackupLoss;
 import io.setkeeper.mongodb.backup.BackupReport;
+import io.setkeeper.mongodb.backup.HeldRetention;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.status.backup.SetBackups;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
-/** The acknowledgement of the lost backups that a set's pods report. */
+/** The acknowledgement of the lost backups, or the shorter retention, that a set's pods report. */
 public record LossAcknowledgement(Kube kube, MongoSet set) {
   /** Acknowledges the loss, and no later one. Returns its description; empty if there is none. */
   public Optional<String> write() {
@@ -19,16 +22,28 @@ public record LossAcknowledgement(Kube kube, MongoSet set) {
       return Optional.empty();
     }
     BackupLoss loss = report.loss().get();
-    kube.patch(
-        set.ref(),
-        AnnotationPatch.set(Annotations.ACKNOWLEDGED_LOSS, loss.noticed().toString())
-            .addTo(Json.object()));
+    annotate(loss.noticed().toString());
     return Optional.of(loss.text(report));
   }
 
   /** Whether the pods report no loss. */
   public boolean isComplete() {
     return report().loss().isEmpty();
+  }
+
+  /** Acknowledges a shorter retention, and no later change. */
+  public void writeRetention(String wanted) {
+    annotate(held(wanted).stream().map(HeldRetention::token).collect(Collectors.joining(" ")));
+  }
+
+  /** The repositories in which this retention waits for an acknowledgement. */
+  public List<HeldRetention> held(String wanted) {
+    return report().heldRetentions().stream().filter(it -> it.wanted().equals(wanted)).toList();
+  }
+
+  private void annotate(String value) {
+    kube.patch(
+        set.ref(), AnnotationPatch.set(Annotations.ACKNOWLEDGED_LOSS, value).addTo(Json.object()));
   }
 
   private BackupReport report() {

@@ -6,6 +6,7 @@ import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.mongodb.backup.EarlierSet;
 import io.setkeeper.mongodb.backup.RestoreTestResult;
+import io.setkeeper.mongodb.backup.UnclearTime;
 import io.setkeeper.mongodb.backup.Window;
 import java.time.Duration;
 import java.time.Instant;
@@ -102,7 +103,7 @@ public record Backups(
    */
   public List<Window> dependingOn(List<String> damaged) {
     List<Window> lost = new ArrayList<>();
-    for (String set : copies.stream().map(BaseBackup::set).distinct().toList()) {
+    for (String set : sets()) {
       Backups used = new Backups(only(set).copies, segments(set));
       lost.addAll(Window.without(used.windows(), used.without(damaged).windows()));
     }
@@ -148,7 +149,7 @@ public record Backups(
   /** The other replica sets of which a second can be restored, the oldest first. */
   public List<EarlierSet> earlier(String current) {
     List<EarlierSet> earlier = new ArrayList<>();
-    for (String set : copies.stream().map(BaseBackup::set).distinct().toList()) {
+    for (String set : sets()) {
       List<Window> windows = set.equals(current) ? List.of() : only(set).windows();
       if (!windows.isEmpty()) {
         earlier.add(
@@ -175,20 +176,31 @@ public record Backups(
     return plans(Limit.endOf(second));
   }
 
-  /** The same for any limit. A base backup from later in the limit's second is not used. */
+  /**
+   * The same for any limit. A base backup from later in the limit's second is not used.
+   *
+   * <p>Two replica sets can cover the same time with different data. So all plans are of one set:
+   * that which the limit names, or else the only one in service.
+   */
   public List<RecoveryPlan> plans(Limit limit) {
+    ServiceTimes service = new ServiceTimes(this);
+    Predicate<String> isMeant =
+        set ->
+            limit.set().isPresent()
+                ? limit.set().get().equals(set)
+                : service.alone(set).stream().anyMatch(it -> it.has(limit.second()));
+    List<String> meant = sets().stream().filter(isMeant).toList();
     Function<BaseBackup, OplogIndex> archives = archives();
-    List<RecoveryPlan> plans =
-        copies.reversed().stream()
-            .filter(copy -> limit.includes(copy.at()))
-            .flatMap(copy -> archives.apply(copy).plan(copy, limit).stream())
-            .limit(MOST_PLANS)
-            .toList();
-    // Two replica sets can cover the same time with different data, so one is no fallback for the
-    // other.
-    return plans.stream()
-        .filter(it -> it.copy().set().equals(plans.getFirst().copy().set()))
+    return copies.reversed().stream()
+        .filter(copy -> meant.contains(copy.set()) && limit.includes(copy.at()))
+        .flatMap(copy -> archives.apply(copy).plan(copy, limit).stream())
+        .limit(MOST_PLANS)
         .toList();
+  }
+
+  /** The replica sets that have a base backup, the oldest first. */
+  private List<String> sets() {
+    return copies.stream().map(BaseBackup::set).distinct().toList();
   }
 
   /**
@@ -228,7 +240,31 @@ public record Backups(
     return segments.stream().filter(segment -> segment.set().equals(set));
   }
 
-  /** The seconds that can be restored. The last second of an oplog may not be complete. */
+  /** The seconds that can be restored without a choice between replica sets. */
+  public List<Window> clearWindows() {
+    ServiceTimes service = new ServiceTimes(this);
+    List<Window> clear = new ArrayList<>();
+    for (String set : sets()) {
+      List<Window> covered = only(set).windows();
+      clear.addAll(Window.without(covered, Window.without(covered, service.alone(set))));
+    }
+    return Window.merged(clear);
+  }
+
+  /** The rest of the {@link #windows}, in order. */
+  public List<UnclearTime> unclear() {
+    ServiceTimes service = new ServiceTimes(this);
+    List<Window> clear = clearWindows();
+    return sets().stream()
+        .flatMap(
+            set ->
+                Window.without(only(set).windows(), clear).stream()
+                    .map(it -> new UnclearTime(set, it, service.rivals(set, it))))
+        .sorted(Comparator.comparingLong(it -> it.seconds().from()))
+        .toList();
+  }
+
+  /** The seconds that any replica set covers. The last second of an oplog may not be complete. */
   public List<Window> windows() {
     Function<BaseBackup, OplogIndex> archives = archives();
     return Window.merged(
@@ -333,10 +369,43 @@ public record Backups(
       String current, Instant now, Retention kept, ZoneId zone, boolean isSharded) {
     Backups own = only(current);
     long begin = now.minus(kept.period()).getEpochSecond();
+    List<String> witnesses = witnesses(current);
     return Stream.concat(
-            new Expiry(own, begin, kept, zone, isSharded).ids().stream(),
+            new Expiry(own, begin, kept, zone, isSharded)
+                .ids().stream().filter(id -> !witnesses.contains(id)),
             own.restoreTests.stream().filter(own::isObsolete).map(Verification::id))
         .toList();
+  }
+
+  /**
+   * The segments that show that a set was in service at a time that another one covers. Without
+   * them, the stopped set would be restored in its place.
+   */
+  private List<String> witnesses(String set) {
+    List<Window> foreign = ofSets(it -> !it.equals(set)).windows();
+    if (foreign.isEmpty()) {
+      return List.of();
+    }
+    return segments(set).stream()
+        .filter(it -> foreign.stream().anyMatch(window -> window.has(it.to().seconds())))
+        .filter(new ServiceTimes(this)::endsWith)
+        .map(OplogSegment::id)
+        .toList();
+  }
+
+  /**
+   * Whether a set has a base backup that a retention would have deleted more than a day before the
+   * newest one. Another retention must have applied then.
+   */
+  public boolean outlasts(String set, Retention kept, ZoneId zone) {
+    Instant then =
+        Instant.ofEpochSecond(newest(set).map(it -> it.at().seconds()).orElse(0L))
+            .minus(Duration.ofDays(1));
+    List<BaseBackup> older =
+        copies.stream().filter(it -> it.at().seconds() <= then.getEpochSecond()).toList();
+    Set<String> expired =
+        Set.copyOf(new Backups(older, segments).dispensable(set, then, kept, zone));
+    return older.stream().anyMatch(it -> expired.contains(it.id()));
   }
 
   private boolean isObsolete(Verification test) {

@@ -52,6 +52,11 @@ public record StoredSet(
     return copies.isEmpty() ? Backups.NONE : backups.only(copies.getLast().set());
   }
 
+  /** The same with the backups of only one replica set. */
+  public StoredSet only(String set) {
+    return new StoredSet(of, backups.only(set), descriptions, topologies);
+  }
+
   /** Only the snapshots whose IDs are wanted. */
   public StoredSet filter(Predicate<String> isWanted) {
     return new StoredSet(

@@ -314,7 +314,7 @@ public record ReportText(Instant now, ZoneId zone) {
   /** The target of a restore, such as {@code today 03:41:20 UTC (before:1797478880,7)}. */
   public String words(Limit target) {
     String second = words(Instant.ofEpochSecond(target.second()));
-    return target.isEndOfSecond() ? second : "%s (%s)".formatted(second, target.argument());
+    return target.isPlainSecond() ? second : "%s (%s)".formatted(second, target.argument());
   }
 
   /** A window, from its first to its last second. */

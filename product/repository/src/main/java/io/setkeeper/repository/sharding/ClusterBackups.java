@@ -57,7 +57,7 @@ public record ClusterBackups(String config, Topology topology, Map<String, Saved
             .collect(
                 Collectors.toMap(
                     StoredSet::name,
-                    it -> new Saved(it.backups().windows(), it.backups().lastRestoreTest()))));
+                    it -> new Saved(it.backups().clearWindows(), it.backups().lastRestoreTest()))));
   }
 
   /** The same, given the StatefulSets whose restore test is turned off. */

@@ -259,6 +259,9 @@ class BackupsTest {
                 new OplogSegment("3", "old", old.at(), end),
                 new OplogSegment("4", "restored", restored.at(), end)));
 
-    assertThat(backups.plans(25)).map(RecoveryPlan::copy).containsExactly(restored);
+    assertThat(backups.plans(25)).isEmpty();
+    assertThat(backups.plans(new Limit(25, 1, Optional.of("restored"))))
+        .map(RecoveryPlan::copy)
+        .containsExactly(restored);
   }
 }
