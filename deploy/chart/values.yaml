@@ -247,7 +247,7 @@ backup:
   # Whether base backups may briefly pause the writes while the set has only one or two members. Otherwise it then takes none.
   pauseWrites: false
   # The point-in-time recovery window, and how many older base backups are kept, such as 7d,daily=30,weekly=8,monthly=12.
-  # A shorter value deletes backups at once, and so does a version of Setkeeper without this setting: it keeps 14 days.
+  # A shorter value applies only after `setkeeper backup acknowledge --retention VALUE`.
   keep: 14d
   # The name of a Secret whose key ca.crt has the private CA of the storage. Empty: the public CAs.
   caSecret: ""

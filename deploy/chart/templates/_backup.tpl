@@ -333,7 +333,10 @@ work volume has none, and without the cluster any set may be one.
 {{- end -}}
 {{- end }}
 
-{{/* After a move or a rotation, the former values name an abandoned repository, or a password that no longer works. */}}
+{{/*
+Values without a Secret would end the backups. After a move or a rotation, the former values name an abandoned repository, or a
+password that no longer works.
+*/}}
 {{- define "setkeeper.checkRepositories" -}}
 {{- $first := list -}}
 {{- $second := list -}}
@@ -343,12 +346,12 @@ work volume has none, and without the cluster any set may be one.
 {{- $live := printf "%s;%s" (join "," $first) (join "," $second) -}}
 {{- $wanted := include "setkeeper.repositories" . -}}
 {{- $applied := .Live.applied.repositories | default (print (.Values.backup).secret ";") -}}
-{{- if and $first $wanted (ne $live $wanted) (ne $live $applied) -}}
+{{- if and $first (ne $live $wanted) (or (not $wanted) (ne $live $applied)) -}}
 {{- $values := list -}}
 {{- range $section, $names := dict "backup" $first "backup.second" $second -}}
 {{- $padded := concat $names (list `""` `""`) -}}
 {{- $values = append $values (printf "%s.secret=%s, %s.passwordSecret=%s" $section (first $padded) $section (index $padded 1)) -}}
 {{- end -}}
-The backups use other Secrets than the values say.|{{ join ", " $values }}
+{{ empty $wanted | ternary "The set has backups, and the values would end them." "The backups use other Secrets than the values say." }}|{{ join ", " $values }}
 {{ end -}}
 {{- end }}

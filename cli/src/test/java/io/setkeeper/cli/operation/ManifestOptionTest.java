@@ -581,6 +581,17 @@ class ManifestOptionTest {
   }
 
   @Test
+  void checkNamesFilesThatLackTheRetention() {
+    String variable = "{\"name\":\"SETKEEPER_BACKUP_OF\"";
+    shop.replace(variable, "{\"name\":\"SETKEEPER_BACKUP_KEEP\",\"value\":\"7d\"}," + variable);
+    assertThat(shop.check().out()).doesNotContain("[apply-backup]");
+
+    shop.replace("\"7d\"", "\"7d,monthly=12\"");
+    assertThat(shop.check().out())
+        .contains("[apply-backup]", "from 7d,monthly=12 to 14d", "acknowledge --retention 14d");
+  }
+
+  @Test
   void theFilesFollowANewBackupPasswordAndASecondRepository() throws IOException {
     String before = shop.text(FILE);
     EditedFiles files = files(Aspect.REPOSITORIES);

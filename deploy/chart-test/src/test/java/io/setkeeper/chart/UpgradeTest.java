@@ -163,6 +163,21 @@ class UpgradeTest {
   }
 
   @Test
+  void valuesThatWouldEndTheBackupsNeedAConfirmation() {
+    Release release = Release.installed("backup.secret=a");
+    release.statefulSet().withObject("metadata").put("uid", "1a2b3c4d-5e").put("generation", 2);
+
+    assertStops(release, "would end them.\n  To keep that, set backup.secret=a");
+    assertStops(release, "confirm=1a2b3c4d/2");
+    assertThat(release.upgrade("confirm=1a2b3c4d/2").statefulSet().toString())
+        .doesNotContain("SETKEEPER_BACKUP_OF");
+    assertStops(
+        Release.installed("backup.secret=a", "sharding.shards=1"),
+        "would end them",
+        "sharding.shards=1");
+  }
+
+  @Test
   void valuesFromBeforeARotationOrASecondRepositoryStopTheUpgrade() {
     String[] now = {"backup.secret=a", "backup.passwordSecret=b", "backup.second.secret=c"};
     Release changed = Release.installed("backup.secret=a").changedTo(now);

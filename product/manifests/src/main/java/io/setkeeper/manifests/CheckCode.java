@@ -9,7 +9,8 @@ public enum CheckCode implements DiagnosticCode {
   ADMISSION_POLICY("The Kubernetes cluster lacks the admission policy for the sidecars' tokens"),
   API_VERSION("The `apiVersion` has never existed for this kind"),
   APPLY_AUTHENTICATION("An apply would change the authentication mode or settings"),
-  APPLY_BACKUP("An apply would remove the backup container, or change its repositories"),
+  APPLY_BACKUP(
+      "An apply would remove the backup container, change its repositories, or shorten its retention"),
   APPLY_CREDENTIALS("An apply would undo the rotation of a key, password or certificate"),
   APPLY_IMMUTABLE("An apply would change an immutable field"),
   APPLY_JOIN("An apply would restore the annotations of a finished migration"),

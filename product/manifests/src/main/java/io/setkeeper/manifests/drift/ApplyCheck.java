@@ -1,5 +1,6 @@
 package io.setkeeper.manifests.drift;
 
+import io.setkeeper.core.backup.Retention;
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.json.Fields;
@@ -64,7 +65,8 @@ public record ApplyCheck(Bundle files, Function<String, LiveNamespace> namespace
                 .flatMap(aspect -> Drift.of(aspect, files, running.get(), live).stream())
                 .flatMap(it -> effects.of(it).stream()),
             immutable(set, running.get(), effects),
-            backups(set, running.get(), effects))
+            backups(set, running.get(), effects),
+            retention(set, effects))
         .flatMap(it -> it);
   }
 
@@ -111,6 +113,39 @@ public record ApplyCheck(Bundle files, Function<String, LiveNamespace> namespace
                 "an apply would remove the backup container, and backups would stop",
                 "To keep them, add it to the files with setkeeper modernize --in-place --backup REPOSITORY"))
         : Stream.empty();
+  }
+
+  private static Stream<Diagnostic> retention(DeclaredSet set, ApplyEffects pods) {
+    Optional<Retention> live = retention(pods.live());
+    Optional<Retention> declared = retention(pods.declared());
+    if (live.isEmpty() || declared.isEmpty() || declared.get().covers(live.get())) {
+      return Stream.empty();
+    }
+    return Stream.of(
+        CheckCode.APPLY_BACKUP.warning(
+            set.item(),
+            "an apply would shorten the retention of the backups from %s to %s"
+                .formatted(live.get(), declared.get()),
+            "To keep it, set %s=%s in the container backup. The shorter one applies only after: setkeeper backup acknowledge --retention %s"
+                .formatted(Retention.VARIABLE, live.get(), declared.get())));
+  }
+
+  /** Empty without backups, and if the value is invalid or comes from another object. */
+  private static Optional<Retention> retention(PodTemplate pod) {
+    Optional<Container> backup = pod.containers().stream().filter(Container::isBackup).findFirst();
+    if (backup.isEmpty()) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(
+          Fields.objects(backup.get().tree(), "env").stream()
+              .filter(it -> Json.text(it, "name").equals(Retention.VARIABLE))
+              .findFirst()
+              .map(it -> Retention.parse(Json.text(it, "value")))
+              .orElse(Retention.DEFAULT));
+    } catch (IllegalArgumentException unknown) {
+      return Optional.empty();
+    }
   }
 
   private static boolean hasBackups(PodTemplate pod) {
