@@ -9,6 +9,7 @@ import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.manifests.model.SpareMember;
 import io.setkeeper.manifests.template.BackupDisk;
 import io.setkeeper.mongodb.backup.BackupReport;
+import io.setkeeper.mongodb.backup.HeldRetention;
 import io.setkeeper.mongodb.backup.Integrity;
 import io.setkeeper.mongodb.backup.RecoveryTime;
 import io.setkeeper.mongodb.backup.RestoreTestResult;
@@ -125,6 +126,14 @@ public record BackupFaults(BackupReport report, List<Pod> pods, int replicas, In
                     StatusCode.SECOND_REPOSITORY_FAILED.warning(
                         "the second repository has a problem: " + it,
                         "Check its storage and its Secret, which the pods read when they start (docs/backup/repositories.md).")));
+    for (HeldRetention held : report.heldRetentions()) {
+      all.add(
+          StatusCode.BACKUP_RETENTION_HELD.warning(
+              held.text(),
+              "If the manifests are outdated, set the retention again (docs/backup/configure.md#retention). To delete those backups: "
+                  + backupNow.replace(
+                      "backup now", "backup acknowledge --retention " + held.wanted())));
+    }
     for (String fault : report.maintenanceFaults()) {
       all.add(
           StatusCode.REPOSITORY_MAINTENANCE_FAILED.warning(

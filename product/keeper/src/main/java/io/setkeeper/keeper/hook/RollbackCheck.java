@@ -19,8 +19,8 @@ import tools.jackson.databind.JsonNode;
  * The reasons against a {@code helm rollback}. Pure.
  *
  * <p>A rollback writes a former manifest back, whoever has changed the set since. It must not
- * remove members or what clients rely on, or change mongod's release, the TLS mode or the
- * authentication mode. But it must undo a rollout that has stopped: that is what {@code helm
+ * remove members, the backups or what clients rely on, or change mongod's release, the TLS mode or
+ * the authentication mode. But it must undo a rollout that has stopped: that is what {@code helm
  * upgrade --atomic} and Flux use it for. So a setting may come back while a pod still has it. Such
  * a pod shows that the data opens with the former release, because the FCV rises only when all
  * members run the new one. It also shows that the former mode of TLS still works beside the others.
@@ -73,6 +73,9 @@ record RollbackCheck(StatefulSetAndPods set, Revision revision) {
           "It would return to an earlier backup repository or password, in %s."
               .formatted(revision.repository()));
     }
+    if (endsBackups()) {
+      objections.add("It would end the backups, because the revision has no backup.secret.");
+    }
     removed().forEach(it -> objections.add("It would remove %s.".formatted(it)));
     set.statefulSet().claimTemplates().stream()
         .limit(1)
@@ -90,6 +93,14 @@ record RollbackCheck(StatefulSetAndPods set, Revision revision) {
         && !present.equals(wanted)
         && set.pods().stream()
             .noneMatch(it -> BackupSecrets.of(it.template(ConfigMaps.NONE)).first().equals(wanted));
+  }
+
+  /** The backups have begun for good once every pod has them. */
+  private boolean endsBackups() {
+    return revision.repository().isEmpty()
+        && !BackupSecrets.of(set.statefulSet().tree()).first().isEmpty()
+        && set.pods().stream()
+            .noneMatch(it -> BackupSecrets.of(it.template(ConfigMaps.NONE)).first().isEmpty());
   }
 
   private boolean isShard() {

@@ -165,5 +165,14 @@ class RollbackCheckTest {
         .asString()
         .contains("earlier backup repository");
     assertThat(stopped.objections()).isEmpty();
+
+    Revision withoutBackups = Revision.parse(REVISION);
+    assertThat(new RollbackCheck(finished.set(), withoutBackups).objections())
+        .singleElement()
+        .asString()
+        .contains("end the backups");
+    RollbackCheck unfinished = check(REVISION, POD, moved);
+    unfinished.set().statefulSet().tree().withObject("/spec").set("template", Json.parse(moved));
+    assertThat(unfinished.objections()).isEmpty();
   }
 }

@@ -7,6 +7,7 @@ import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.Topology;
+import io.setkeeper.mongodb.backup.UnclearTime;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.repository.BackupSettings;
@@ -95,6 +96,14 @@ public final class SetBackups {
             config ->
                 topology(pods.stream().filter(it -> config.owns(Json.name(it))).toList())
                     .map(it -> new ClusterBackups(config.name(), it, sets)));
+  }
+
+  /** The seconds that could mean two replica sets of any part of a cluster. */
+  public static List<UnclearTime> unclear(ShardedCluster cluster, List<? extends JsonNode> pods) {
+    return cluster.sets().stream()
+        .map(set -> report(pods.stream().filter(it -> set.owns(Json.name(it)))))
+        .flatMap(it -> it.unclear().stream())
+        .toList();
   }
 
   /**

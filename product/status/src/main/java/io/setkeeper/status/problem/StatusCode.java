@@ -15,6 +15,7 @@ public enum StatusCode implements DiagnosticCode {
   BACKUP_LOST("Backups have disappeared from the repository, and nobody has acknowledged that"),
   BACKUP_MISSING("There is no backup, and no backup container reports progress"),
   BACKUP_POSTPONED("A base backup was postponed, and is retried automatically"),
+  BACKUP_RETENTION_HELD("A shorter retention would delete backups, and nobody has acknowledged it"),
   BACKUP_UNCONFIRMED("The backups have not been seen in the repository for five minutes"),
   BACKUP_WORK_SPACE("The data is outgrowing the work directory of the backups"),
   BALANCER_OFF("The balancer is off, so the shards fill unevenly"),
