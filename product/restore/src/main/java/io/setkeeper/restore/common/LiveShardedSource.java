@@ -60,7 +60,13 @@ public record LiveShardedSource(
     BackupReport own = SetBackups.report(pods.stream().filter(it -> set().owns(Json.name(it))));
     ClusterBackups backups = new ClusterBackups(reported.config(), reported.topology(), sets);
     return new Archive(
-        backups.windows(), true, true, ReplicaSetLineage.of(own), Optional.of(backups), silent);
+        backups.windows(),
+        true,
+        true,
+        ReplicaSetLineage.of(own),
+        Optional.of(backups),
+        silent,
+        SetBackups.unclear(cluster, pods));
   }
 
   /** Without a report, the shards are taken to be the present ones. The restored data decides. */

@@ -80,11 +80,15 @@ public record LiveSource(Kube kube, MongoSet set, Environment environment, Consu
     if (directory.isPresent()) {
       Backups backups = backups(directory.get());
       return new Archive(
-          backups.windows(), true, !pods.isEmpty(), ReplicaSetLineage.of(backups.restorable()));
+              backups.clearWindows(),
+              true,
+              !pods.isEmpty(),
+              ReplicaSetLineage.of(backups.restorable()))
+          .withUnclear(backups.unclear());
     }
     BackupReport report = SetBackups.report(pods.stream());
-    return new Archive(
-        report.windowsOfBoth(), false, !pods.isEmpty(), ReplicaSetLineage.of(report));
+    return new Archive(report.windowsOfBoth(), false, !pods.isEmpty(), ReplicaSetLineage.of(report))
+        .withUnclear(report.unclear());
   }
 
   private Backups backups(BackupDirectory directory) {

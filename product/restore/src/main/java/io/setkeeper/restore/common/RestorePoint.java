@@ -46,11 +46,11 @@ public record RestorePoint(Limit limit, Optional<Instant> asked) {
 
   /** The environment variable that passes the point to the restoring pod. */
   public String variable() {
-    return limit.isEndOfSecond() ? BackupSettings.RESTORE_TO : BackupSettings.RESTORE_BEFORE;
+    return limit.isPlainSecond() ? BackupSettings.RESTORE_TO : BackupSettings.RESTORE_BEFORE;
   }
 
   /** The value of {@link #variable}. */
   public String value() {
-    return limit.isEndOfSecond() ? Long.toString(limit.second()) : limit.argument();
+    return limit.isPlainSecond() ? Long.toString(limit.second()) : limit.argument();
   }
 }

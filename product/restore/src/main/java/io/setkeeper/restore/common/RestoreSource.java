@@ -2,6 +2,7 @@ package io.setkeeper.restore.common;
 
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.mongodb.backup.Topology;
+import io.setkeeper.mongodb.backup.UnclearTime;
 import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.repository.report.ReplicaSetLineage;
@@ -73,6 +74,7 @@ public interface RestoreSource {
    * @param succession empty if no choice between replica sets is left
    * @param cluster the backups of all sets of a sharded cluster
    * @param silent its sets of which no pod reports. They count as covering any time.
+   * @param unclear the seconds that could mean two replica sets
    */
   record Archive(
       List<Window> windows,
@@ -80,7 +82,23 @@ public interface RestoreSource {
       boolean mayGrow,
       Optional<ReplicaSetLineage> succession,
       Optional<ClusterBackups> cluster,
-      List<String> silent) {
+      List<String> silent,
+      List<UnclearTime> unclear) {
+    /** An archive in which no second could mean two replica sets. */
+    public Archive(
+        List<Window> windows,
+        boolean isComplete,
+        boolean mayGrow,
+        Optional<ReplicaSetLineage> succession,
+        Optional<ClusterBackups> cluster,
+        List<String> silent) {
+      this(windows, isComplete, mayGrow, succession, cluster, silent, List.of());
+    }
+
+    Archive withUnclear(List<UnclearTime> times) {
+      return new Archive(windows, isComplete, mayGrow, succession, cluster, silent, times);
+    }
+
     /** The archive of a replica set. */
     public Archive(
         List<Window> windows,

@@ -13,7 +13,10 @@ public sealed interface RestoreTarget {
    */
   record Second(Instant at) implements RestoreTarget {}
 
-  /** The state directly before an oplog entry. The earlier writes of the same second count. */
+  /**
+   * The state directly before an oplog entry, or any time of a named replica set. The earlier
+   * writes of the same second count.
+   */
   record Before(Limit limit) implements RestoreTarget {}
 
   /** The newest second that the repository has. */

@@ -56,13 +56,30 @@ public final class RestoreTime {
   private RestoreTime() {}
 
   /**
-   * Reads a time, {@code before:SECONDS,INCREMENT} or {@code latest}. A fraction of a second does
-   * not count.
+   * Reads a time, {@code before:SECONDS,INCREMENT} or {@code latest}. The first two may end with
+   * {@code /ID}, which names a replica set. A fraction of a second does not count.
    *
    * @param zone this machine's, for a time that names none
    * @throws CommandException if the text is none of these, or could mean two seconds
    */
   public static RestoreTarget target(String text, Instant now, ZoneId zone) {
+    String whole = text.strip();
+    String time = Limit.withoutSet(whole);
+    if (time.equals(whole)) {
+      return withoutSet(text, now, zone);
+    }
+    return new RestoreTarget.Before(
+        withoutSet(time, now, zone)
+            .bound()
+            .orElseThrow(
+                () ->
+                    new CommandException(
+                        "'latest' can't be combined with the ID of a replica set",
+                        "Specify a time of that replica set. To see them: setkeeper backup list"))
+            .withSetOf(whole));
+  }
+
+  private static RestoreTarget withoutSet(String text, Instant now, ZoneId zone) {
     String plain = text.replaceAll("[\\h\\v]+", " ").strip();
     if (plain.equalsIgnoreCase("latest")) {
       return new RestoreTarget.Latest();

@@ -3,6 +3,8 @@ package io.setkeeper.restore.common;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.mongodb.backup.BackupReport;
+import io.setkeeper.repository.history.Limit;
+import io.setkeeper.repository.report.HistoryChoice;
 import io.setkeeper.repository.report.ReplicaSetLineage;
 import io.setkeeper.repository.report.ReportText;
 import io.setkeeper.repository.sharding.ClusterBackups;
@@ -23,12 +25,26 @@ record RestoreWindows(RestoreSource.Archive archive, Instant asked, Instant now,
   /**
    * The second; empty while it is on its way into the archive.
    *
-   * @throws BlockedException if the repository lacks it
+   * @throws BlockedException if the repository lacks it, or it could mean two replica sets
    */
   public Optional<RestorePoint> choose(RestoreTarget target) {
+    Optional<HistoryChoice> doubt = target.bound().flatMap(this::doubt);
+    if (doubt.isPresent()) {
+      throw new BlockedException(
+          RestoreReason.YOUNG_SET.with(doubt.get().problem(), doubt.get().choice()));
+    }
     return archive.cluster().isPresent()
         ? inCluster(target, archive.cluster().get())
         : inWindows(target);
+  }
+
+  private Optional<HistoryChoice> doubt(Limit target) {
+    return HistoryChoice.of(
+        target,
+        archive.windows(),
+        archive.unclear(),
+        archive.cluster().isPresent(),
+        new ReportText(now, zone));
   }
 
   private Optional<RestorePoint> inCluster(RestoreTarget target, ClusterBackups backups) {
@@ -92,6 +108,7 @@ record RestoreWindows(RestoreSource.Archive archive, Instant asked, Instant now,
   private Optional<RestorePoint> exact(RestorePoint point) {
     Instant second = point.second();
     if (!decides(second)
+        || HistoryChoice.isChosen(point.limit(), archive.unclear())
         || archive.windows().stream().anyMatch(window -> window.has(second.getEpochSecond()))) {
       return Optional.of(point);
     }

@@ -5,7 +5,9 @@ import io.setkeeper.mongodb.backup.Topology;
 import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.repository.history.BaseBackup;
+import io.setkeeper.repository.history.Limit;
 import io.setkeeper.repository.history.StoredSet;
+import io.setkeeper.repository.report.HistoryChoice;
 import io.setkeeper.repository.report.ReplicaSetLineage;
 import io.setkeeper.repository.report.ReportText;
 import io.setkeeper.repository.sharding.ClusterBackups;
@@ -100,7 +102,7 @@ public record StoredChoice(
 
   /** The recovery windows. */
   List<Window> windows() {
-    return cluster.map(ClusterBackups::windows).orElseGet(sets.getFirst().backups()::windows);
+    return cluster.map(ClusterBackups::windows).orElseGet(sets.getFirst().backups()::clearWindows);
   }
 
   /** Says of which replica set the latest second is, or refuses to choose. */
@@ -114,12 +116,14 @@ public record StoredChoice(
 
   private static StoredChoice of(StoredSets meant, RestoreTarget target, ReportText text) {
     Optional<ClusterBackups> cluster = meant.cluster().map(StoredCluster::backups);
+    target.bound().ifPresent(it -> requireOneHistory(meant, cluster, it, text));
     if (cluster.isPresent()) {
       return ofCluster(meant, cluster.get(), target, text);
     }
 
-    StoredSet stored = meant.one();
-    List<Window> windows = stored.backups().windows();
+    StoredSet stored =
+        target.bound().flatMap(Limit::set).map(meant.one()::only).orElse(meant.one());
+    List<Window> windows = stored.backups().clearWindows();
     Instant second = second("statefulset/" + stored.name(), windows, target);
     if (windows.stream().noneMatch(window -> window.has(second.getEpochSecond()))) {
       throw new CommandException(
@@ -128,6 +132,22 @@ public record StoredChoice(
     }
     return new StoredChoice(
         List.of(stored), Optional.empty(), second.getEpochSecond(), Optional.empty());
+  }
+
+  private static void requireOneHistory(
+      StoredSets meant, Optional<ClusterBackups> cluster, Limit target, ReportText text) {
+    Optional<HistoryChoice> doubt =
+        HistoryChoice.of(
+            target,
+            cluster
+                .map(ClusterBackups::windows)
+                .orElseGet(() -> meant.one().backups().clearWindows()),
+            meant.all().stream().flatMap(it -> it.backups().unclear().stream()).toList(),
+            cluster.isPresent(),
+            text);
+    if (doubt.isPresent()) {
+      throw new CommandException(doubt.get().problem(), doubt.get().choice());
+    }
   }
 
   private static StoredChoice ofCluster(

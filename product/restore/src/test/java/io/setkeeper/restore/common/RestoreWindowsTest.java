@@ -8,6 +8,7 @@ import io.setkeeper.engine.BlockedException;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.mongodb.backup.EarlierSet;
 import io.setkeeper.mongodb.backup.Topology;
+import io.setkeeper.mongodb.backup.UnclearTime;
 import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.repository.BackupSettings;
@@ -41,6 +42,25 @@ class RestoreWindowsTest {
 
   private static RestoreTarget ago(int seconds) {
     return new RestoreTarget.Second(NOW.minusSeconds(seconds));
+  }
+
+  @Test
+  void aSecondOfTwoReplicaSetsNeedsTheIdOfOneWhichReachesThePod() {
+    String id = "6b06ee4c1e690628ad44c896";
+    long second = NOW.getEpochSecond() - 60;
+    RestoreSource.Archive archive =
+        ending(600, false, true)
+            .withUnclear(List.of(new UnclearTime(id, new Window(second, second), List.of("b"))));
+
+    assertThatThrownBy(() -> choose(archive, ago(60))).hasMessageContaining(id + " or b");
+
+    RestoreTarget chosen = RestoreTime.target("14:03:00 UTC/" + id, NOW, ZoneOffset.UTC);
+    RestorePoint point = choose(archive, chosen).orElseThrow();
+    assertThat(chosen.argument()).isEqualTo("@" + second + "/" + id);
+    assertThat(new BackupSettings(Map.of(point.variable(), point.value())).restoreTo())
+        .isEqualTo(new Limit(second, Limit.endOf(second).increment(), Optional.of(id)));
+    assertThatThrownBy(() -> RestoreTime.target("latest/" + id, NOW, ZoneOffset.UTC))
+        .hasMessageContaining("can't be combined");
   }
 
   @Test
