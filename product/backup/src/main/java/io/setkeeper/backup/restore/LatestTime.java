@@ -6,6 +6,7 @@ import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.RestoreFailure;
 import io.setkeeper.repository.RestoreProtocol;
 import io.setkeeper.repository.history.Backups;
+import io.setkeeper.repository.report.HistoryChoice;
 import io.setkeeper.repository.report.ReplicaSetLineage;
 import io.setkeeper.repository.report.ReportText;
 import java.util.HashMap;
@@ -38,6 +39,19 @@ public final class LatestTime {
       throw RestoreFailure.Code.AMBIGUOUS_LATEST.failure(problem + ". " + choice, problem, choice);
     }
     return sets.map(it -> it.note(text, settings.isReadOnly()));
+  }
+
+  /** Refuses a target time that could mean two replica sets. */
+  static void requireOneHistory(BackupSettings settings, Backups backups, ReportText text) {
+    boolean isSharded = settings.environment().containsKey(BackupSettings.RESTORE_PART_AS);
+    Optional<HistoryChoice> doubt =
+        HistoryChoice.of(
+            settings.restoreTo(), backups.clearWindows(), backups.unclear(), isSharded, text);
+    if (doubt.isPresent()) {
+      String problem = doubt.get().problem();
+      String choice = doubt.get().choice();
+      throw RestoreFailure.Code.AMBIGUOUS_LATEST.failure(problem + ". " + choice, problem, choice);
+    }
   }
 
   /** The settings with the newest second as the one to restore. */

@@ -36,7 +36,10 @@ record RestoreRepository(Repository repository, Backups backups) {
     RepositoryListings listed =
         RepositoryListings.of(
             repository,
-            it -> LatestTime.isWanted(settings, it.windows()) || !it.plans(target).isEmpty(),
+            it ->
+                LatestTime.isWanted(settings, it.clearWindows())
+                    || !it.plans(target).isEmpty()
+                    || isUnclear(it, target),
             why -> out.accept(SECOND_FAILED + why));
     RestoreRepository first = new RestoreRepository(repository, listed.first());
     if (listed.second().isEmpty()) {
@@ -91,12 +94,18 @@ record RestoreRepository(Repository repository, Backups backups) {
     out.accept(
         "The second repository lacks the target time. "
             + new ReportText(Instant.now(), ZoneId.systemDefault())
-                .instead(second.backups.windows()));
+                .instead(second.backups.clearWindows()));
     return Optional.empty();
   }
 
+  /** The second repository may lack one of the replica sets, and so must not settle the doubt. */
+  private static boolean isUnclear(Backups all, Limit target) {
+    return target.set().isEmpty()
+        && all.unclear().stream().anyMatch(it -> it.seconds().has(target.second()));
+  }
+
   private long end() {
-    return backups.windows().stream().mapToLong(Window::to).max().orElse(0);
+    return backups.clearWindows().stream().mapToLong(Window::to).max().orElse(0);
   }
 
   private boolean has(Limit target) {

@@ -57,10 +57,10 @@ record VolumeRestore(
     RestoreRepository source = RestoreRepository.open(settings, work, out);
     ReportText text = new ReportText(Instant.now(), ZoneId.systemDefault());
     Backups backups = source.backups();
-    if (LatestTime.isWanted(settings, backups.windows())) {
+    if (LatestTime.isWanted(settings, backups.clearWindows())) {
       LatestTime.whichSet(settings, backups, text).ifPresent(out);
       new VolumeRestore(
-              LatestTime.in(settings, backups.windows()), members, firstMode, scope, work, out)
+              LatestTime.in(settings, backups.clearWindows()), members, firstMode, scope, work, out)
           .run();
       return;
     }
@@ -86,9 +86,10 @@ record VolumeRestore(
     Limit target = settings.restoreTo();
     List<RecoveryPlan> plans = backups.plans(target);
     if (plans.isEmpty()) {
+      LatestTime.requireOneHistory(settings, backups, text);
       throw new BackupFailure(
           "%s can't be restored. %s"
-              .formatted(text.words(target), text.instead(backups.windows())));
+              .formatted(text.words(target), text.instead(backups.clearWindows())));
     }
     checkSize(repository, plans.getFirst().copy());
     Backups own = backups.only(plans.getFirst().copy().set());

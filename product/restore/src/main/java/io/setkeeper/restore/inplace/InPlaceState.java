@@ -66,7 +66,7 @@ record InPlaceState(
 
     RestorePoint point() {
       return new RestorePoint(
-          new Limit(second, increment),
+          new Limit(second, increment).withSetOf(requested),
           Optional.of(Instant.ofEpochSecond(second)).filter(_ -> orLater));
     }
   }
