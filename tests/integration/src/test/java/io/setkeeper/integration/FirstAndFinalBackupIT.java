@@ -62,6 +62,16 @@ class FirstAndFinalBackupIT {
         .containsExactlyInAnyOrder("before", "after");
     TestSet.patiently("the deletion of the temporary set")
         .until(() -> set.client().pods().inAnyNamespace().list().getItems().size() == 3);
+
+    setkeeper.up("--backup=" + repository, "--backup-keep=3d");
+    TestSet.patiently("the warning about the retention")
+        .until(() -> setkeeper.run("status").all().contains("backup acknowledge --retention 3d"));
+    assertThat(setkeeper.run("status").all()).contains("7d still applies");
+    assertThat(set.refused("backup", "acknowledge", "--retention=2d").all())
+        .contains("no retention 2d");
+    assertThat(setkeeper.ok("backup", "acknowledge", "--retention=3d")).contains("Acknowledged");
+    TestSet.patiently("the shorter retention")
+        .until(() -> !set.backups().report().has("heldRetentions"));
   }
 
   @Test
