@@ -45,6 +45,19 @@ public record OplogCommands(Commands mongod) {
     }
   }
 
+  /** The oldest entry; empty without an answer. */
+  public Optional<OpTime> oldest() {
+    BsonDocument find =
+        BsonDocument.parse(
+            "{find: 'oplog.rs', sort: {$natural: 1}, limit: 1, projection: {ts: 1, t: 1}}");
+    try {
+      BsonDocument cursor = mongod.ask("local", find).getDocument("cursor");
+      return Replies.documents(cursor, "firstBatch").findFirst().map(Replies::opTime);
+    } catch (MongoException _) {
+      return Optional.empty();
+    }
+  }
+
   /**
    * The next entries from a timestamp on; empty without an answer. A removed member gives them too,
    * though it refuses to read other data (measured).

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -62,6 +63,12 @@ public final class Subprocess {
   /** Keeps the standard error apart from the output. */
   public Subprocess separateErrors() {
     executor.redirectError(errors);
+    return this;
+  }
+
+  /** Writes the output to a stream instead of the result. */
+  public Subprocess outputTo(OutputStream out) {
+    executor.redirectOutput(out);
     return this;
   }
 

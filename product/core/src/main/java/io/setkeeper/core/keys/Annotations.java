@@ -188,6 +188,9 @@ public final class Annotations {
   public static final String DISK_GROWTH = "setkeeper.io/disk-growth";
   public static final String ROLLBACKS = "setkeeper.io/rollbacks";
 
+  /** The archive's last second, as an in-place restore records it for a member's PVC. */
+  public static final String ARCHIVED_UNTIL = "backup.setkeeper.io/archived-until";
+
   // What the sidecars store on the Lease, on a backup's objects and on the state ConfigMap
 
   public static final String SHARDS_REPORT = "setkeeper.io/shards";

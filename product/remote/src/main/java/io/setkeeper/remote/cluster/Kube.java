@@ -350,18 +350,28 @@ public final class Kube implements AutoCloseable {
   /** Runs a command in a container, and returns why it has failed; empty if it has succeeded. */
   public Optional<String> exec(Ref pod, String container, Duration timeout, String... command)
       throws InterruptedException {
+    return exec(pod, container, timeout, OutputStream.nullOutputStream(), command);
+  }
+
+  /** Does the same, and writes the command's output to a stream. */
+  public Optional<String> exec(
+      Ref pod, String container, Duration timeout, OutputStream out, String... command)
+      throws InterruptedException {
     try (ExecWatch run =
         client
             .pods()
             .inNamespace(pod.namespace())
             .withName(pod.name())
             .inContainer(container)
+            .writingOutput(out)
             .writingError(OutputStream.nullOutputStream())
             .exec(command)) {
       Integer code = run.exitCode().get(timeout.toSeconds(), TimeUnit.SECONDS);
       return Optional.of("the command exited with " + code)
           .filter(_ -> !Integer.valueOf(0).equals(code));
-    } catch (KubernetesClientException | ExecutionException | TimeoutException e) {
+    } catch (TimeoutException e) {
+      return Optional.of("the command did not finish within %d s".formatted(timeout.toSeconds()));
+    } catch (KubernetesClientException | ExecutionException e) {
       return Optional.of("the API server did not run the command: " + e.getMessage());
     }
   }

@@ -17,12 +17,19 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * A fake API server that serves only port-forward, as Kubernetes does over WebSocket. Each message
+ * A fake API server that serves port-forward, as Kubernetes does over WebSocket. Each message
  * begins with its channel (0 for data, 1 for errors), and each channel begins with the port. The
- * server sends back whatever is sent to the pod's port.
+ * server sends back whatever is sent to the pod's port. It also serves exec, in a pod that is not
+ * ready. Every command prints the bytes 0 to 255.
  */
 final class ForwardingServer implements AutoCloseable {
   private static final String WEB_SOCKET = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
+
+  private static final String POD =
+      """
+      {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "db-0", "namespace": "shop"},
+       "spec": {"containers": [{"name": "mongo"}]}}
+      """;
 
   private final TcpServer server;
   private final Optional<String> refusal;
@@ -46,6 +53,13 @@ final class ForwardingServer implements AutoCloseable {
   private void serve(Socket socket) throws IOException {
     String key = readRequest(socket);
     OutputStream out = socket.getOutputStream();
+    if (key.isEmpty()) {
+      out.write(
+          "HTTP/1.1 200 OK\r\nConnection: close\r\nContent-Length: %d\r\n\r\n%s"
+              .formatted(POD.length(), POD)
+              .getBytes(StandardCharsets.US_ASCII));
+      return;
+    }
     if (refusal.isPresent()) {
       out.write(
           ("HTTP/1.1 " + refusal.get() + "\r\nContent-Length: 0\r\n\r\n")
@@ -63,6 +77,14 @@ final class ForwardingServer implements AutoCloseable {
           """
             .formatted(accepted(key))
             .getBytes(StandardCharsets.US_ASCII));
+    if (requests.getLast().contains("/exec?")) {
+      for (int i = 0; i < 256; i++) {
+        frame(out, new byte[] {1, (byte) i});
+      }
+      frame(out, "\3{\"status\": \"Success\"}".getBytes(StandardCharsets.US_ASCII));
+      echo(new DataInputStream(socket.getInputStream()), OutputStream.nullOutputStream());
+      return;
+    }
     frame(out, new byte[] {0, 0x69, (byte) 0x89});
     frame(out, new byte[] {1, 0x69, (byte) 0x89});
     echo(new DataInputStream(socket.getInputStream()), out);

@@ -7,12 +7,15 @@ import static org.awaitility.Awaitility.await;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
+import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.testkit.Strangers;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,6 +52,19 @@ class ForwardsTest {
       assertThat(socket.getInputStream().readNBytes(text.length()))
           .asString(StandardCharsets.US_ASCII)
           .isEqualTo(text);
+    }
+  }
+
+  @Test
+  void aCommandsWholeOutputArrivesAlsoFromAPodThatIsNotReady() throws Exception {
+    try (ForwardingServer server = new ForwardingServer(Optional.empty());
+        Kube kube = kube(server)) {
+      ByteArrayOutputStream out = new ByteArrayOutputStream();
+      Ref pod = Ref.to(Kind.POD, "shop", "db-0");
+
+      assertThat(kube.exec(pod, "mongo", Duration.ofMinutes(1), out, "cat", "a b+c")).isEmpty();
+      assertThat(out.toByteArray()).hasSize(256).startsWith(0, 1).endsWith(-2, -1);
+      assertThat(server.requests().getLast()).contains("command=cat&command=a%20b%2Bc");
     }
   }
 
