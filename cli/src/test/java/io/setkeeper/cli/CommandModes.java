@@ -42,6 +42,7 @@ final class CommandModes {
           "--all",
           "--allow-blocked-writes",
           "--any-node",
+          "--discard-unsaved",
           "--discard-volume",
           "--dry-run",
           "--force",

@@ -3,6 +3,7 @@ package io.setkeeper.cli.change;
 import io.setkeeper.cli.operation.ManifestOption;
 import io.setkeeper.cli.operation.RunOptions;
 import io.setkeeper.cli.option.KubernetesPermissions;
+import io.setkeeper.cli.option.RescueOption;
 import io.setkeeper.cli.option.TargetOptions;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.operations.sharding.drain.DrainProcedure;
@@ -62,6 +63,7 @@ public final class DrainCommand {
             "--no-remove moves the data, but keeps the empty shard. --remove removes it, even if change streams are open. They can't resume from before the removal.")
     private Optional<Boolean> removes = Optional.empty();
 
+    @Mixin private RescueOption rescue = new RescueOption();
     @Mixin private RunOptions steps = new RunOptions();
     @Mixin private ManifestOption manifests = new ManifestOption();
 
@@ -96,7 +98,9 @@ public final class DrainCommand {
       MongoDeployment.ReplicaSet opened =
           new MongoDeployment.ReplicaSet(at.kube(), at.runtime(), set);
       return steps.run(
-          opened, it -> DrainProcedure.of(it, cluster, request), manifests.removing(opened));
+          opened,
+          it -> DrainProcedure.of(it, cluster, request, rescue.options()),
+          manifests.removing(opened));
     }
   }
 }

@@ -2,6 +2,7 @@ package io.setkeeper.cli.change;
 
 import io.setkeeper.cli.operation.RunOptions;
 import io.setkeeper.cli.option.KubernetesPermissions;
+import io.setkeeper.cli.option.RescueOption;
 import io.setkeeper.cli.option.TargetOptions;
 import io.setkeeper.engine.ManifestSync;
 import io.setkeeper.manifests.model.Kind;
@@ -48,6 +49,7 @@ public final class ReplaceCommand implements Callable<Integer> {
           "Copies the data from another member instead of the backup. This is slower, but writes new, compact files.")
   private boolean wantsInitialSync;
 
+  @Mixin private RescueOption rescue = new RescueOption();
   @Mixin private RunOptions steps = new RunOptions();
 
   @Override
@@ -73,7 +75,7 @@ public final class ReplaceCommand implements Callable<Integer> {
             set.firstOrdinal() + pods(set).indexOf(pod), discardsVolume, false, wantsInitialSync);
     return steps.run(
         new MongoDeployment.ReplicaSet(at.kube(), at.runtime(), set),
-        it -> ReplaceProcedure.of(it, request),
+        it -> ReplaceProcedure.of(it, request, rescue.options()),
         ManifestSync.NONE);
   }
 

@@ -2,6 +2,7 @@ package io.setkeeper.cli.change;
 
 import io.setkeeper.cli.operation.StepOptions;
 import io.setkeeper.cli.option.KubernetesPermissions;
+import io.setkeeper.cli.option.RescueOption;
 import io.setkeeper.cli.option.Streams;
 import io.setkeeper.manifests.drift.Aspect;
 import io.setkeeper.operations.storage.resize.ResizeProcedure;
@@ -57,6 +58,7 @@ public final class ResizeCommand implements Callable<Integer> {
       description = "Confirms that Argo CD or Flux is suspended for this StatefulSet.")
   private boolean suspended;
 
+  @Mixin private RescueOption rescue = new RescueOption();
   @Mixin private StepOptions steps = new StepOptions();
 
   @Override
@@ -78,6 +80,6 @@ public final class ResizeCommand implements Callable<Integer> {
         // Without its StatefulSet, the set could not be chosen.
         (at, named) ->
             SavedStatefulSet.createMissing(at.kube(), at.namespace(), named, streams::println),
-        target -> ResizeProcedure.of(target, request));
+        target -> ResizeProcedure.of(target, request, rescue.options()));
   }
 }

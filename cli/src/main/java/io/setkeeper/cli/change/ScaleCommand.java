@@ -3,6 +3,8 @@ package io.setkeeper.cli.change;
 import io.setkeeper.cli.operation.ManifestOption;
 import io.setkeeper.cli.option.ExitCode;
 import io.setkeeper.cli.option.KubernetesPermissions;
+import io.setkeeper.cli.option.RescueOption;
+import io.setkeeper.cli.option.SetOption;
 import io.setkeeper.cli.option.Streams;
 import io.setkeeper.cli.option.TargetOptions;
 import io.setkeeper.engine.ManifestSync;
@@ -11,6 +13,7 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.operations.storage.resize.Scaling;
 import io.setkeeper.operations.writeback.LiveSets;
 import io.setkeeper.remote.cluster.KubeSession;
+import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.ObjectArgument;
 import io.setkeeper.remote.cluster.Ref;
 import java.time.Instant;
@@ -32,6 +35,7 @@ import picocli.CommandLine.Parameters;
 public final class ScaleCommand implements Callable<Integer> {
   @Mixin private Streams streams = new Streams();
   @Mixin private TargetOptions runtime = new TargetOptions();
+  @Mixin private RescueOption rescue = new RescueOption();
   @Mixin private ManifestOption manifests = new ManifestOption();
 
   @Parameters(paramLabel = "statefulset/NAME", description = "For example statefulset/mongo.")
@@ -65,7 +69,14 @@ public final class ScaleCommand implements Callable<Integer> {
                 ref.namespace(),
                 List.of(Aspect.REPLICAS),
                 () -> List.of(scaling.scaled())));
-    scaling.deletedRollbackFiles(opened.runtime()).forEach(streams.err()::println);
+    scaling
+        .rescue(
+            it ->
+                SetOption.target(
+                    new MongoDeployment.ReplicaSet(opened.kube(), opened.runtime(), it)),
+            rescue.options(),
+            isDryRun)
+        .forEach(streams.err()::println);
     scaling.sideEffects(opened.runtime()).forEach(streams.err()::println);
     scaling.forecast(opened.runtime(), Instant.now()).ifPresent(streams.err()::println);
     scaling.faultTolerance(opened.runtime(), Instant.now()).ifPresent(streams.err()::println);

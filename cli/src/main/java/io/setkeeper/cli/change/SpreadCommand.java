@@ -2,6 +2,7 @@ package io.setkeeper.cli.change;
 
 import io.setkeeper.cli.operation.RunOptions;
 import io.setkeeper.cli.option.KubernetesPermissions;
+import io.setkeeper.cli.option.RescueOption;
 import io.setkeeper.cli.option.SetOption;
 import io.setkeeper.operations.storage.spread.SpreadProcedure;
 import java.util.concurrent.Callable;
@@ -19,12 +20,13 @@ import picocli.CommandLine.Mixin;
     })
 public final class SpreadCommand implements Callable<Integer> {
   @Mixin private SetOption set = new SetOption();
+  @Mixin private RescueOption rescue = new RescueOption();
   @Mixin private RunOptions steps = new RunOptions();
 
   @Override
   public Integer call() throws InterruptedException {
     return set.with(
         KubernetesPermissions.TO_SPREAD,
-        opened -> steps.runOrAbort(opened, it -> SpreadProcedure.of(it, false)));
+        opened -> steps.runOrAbort(opened, it -> SpreadProcedure.of(it, false, rescue.options())));
   }
 }

@@ -3,11 +3,11 @@ package io.setkeeper.cli.change;
 import io.setkeeper.cli.operation.ConfirmOption;
 import io.setkeeper.cli.operation.RunOptions;
 import io.setkeeper.cli.option.KubernetesPermissions;
+import io.setkeeper.cli.option.RescueOption;
 import io.setkeeper.cli.option.SetOption;
 import io.setkeeper.engine.ManifestSync;
 import io.setkeeper.operations.standby.StandbyProcedure;
 import io.setkeeper.operations.standby.rejoin.RejoinProcedure;
-import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -68,12 +68,7 @@ public final class StandbyCommand {
         KubernetesPermissions.WHICH_CLUSTER
       })
   static final class Rejoin implements Callable<Integer> {
-    @Option(
-        names = "--save-to",
-        paramLabel = "DIR",
-        description = "Where to save the writes. The default is the current directory.")
-    private Path directory = Path.of(".");
-
+    @Mixin private RescueOption rescue = new RescueOption();
     @Mixin private ConfirmOption confirm = new ConfirmOption();
     @Mixin private SetOption set = new SetOption();
     @Mixin private RunOptions steps = new RunOptions();
@@ -85,7 +80,7 @@ public final class StandbyCommand {
           site ->
               steps.run(
                   site,
-                  it -> RejoinProcedure.of(it, directory, confirm.about(it)),
+                  it -> RejoinProcedure.of(it, rescue.options(), confirm.about(it)),
                   ManifestSync.NONE));
     }
   }

@@ -17,7 +17,6 @@ public enum SideEffectReason implements StepReason.Code {
   MAJORITY_WRITES_WAIT(""),
   BASE_BACKUPS_END("remedy"),
   BACKUPS_NOT_RESTORED(""),
-  ARCHIVE_BEHIND(""),
   STANDBY_BACKUPS_END(""),
   STANDBY_BEHIND(""),
   ACTIVE_SITE_STOPS(""),

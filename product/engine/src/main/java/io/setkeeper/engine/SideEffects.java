@@ -87,11 +87,6 @@ public final class SideEffects {
   /** These pods get empty volumes, and then no member of this site has its old oplog. */
   public static List<StepReason> ofLastOldVolumes(ObservedSet set, List<String> pods) {
     List<StepReason> notes = ofNewOplogs(set, pods, SideEffectReason.STREAMS_END.with());
-    if (set.status().backup().stream()
-        .flatMap(it -> it.warnings().stream())
-        .anyMatch(it -> it.is(StatusCode.OPLOG_ARCHIVING_STOPPED))) {
-      notes.add(SideEffectReason.ARCHIVE_BEHIND.with());
-    }
     if (!set.isStandby()
         && set.status().standbyWarnings().stream()
             .anyMatch(

@@ -2,7 +2,6 @@ package io.setkeeper.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.join.Situation;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.StepReason;
@@ -12,9 +11,7 @@ import io.setkeeper.core.state.SiteRole;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.template.PodTemplate;
-import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.observe.StandbyView;
-import io.setkeeper.status.BackupStatus;
 import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.problem.StatusCode;
 import io.setkeeper.status.standby.StandbyStatus;
@@ -181,9 +178,8 @@ class SideEffectsTest {
   }
 
   @Test
-  void theLastOldVolumeTakesTheEntriesThatTheArchiveAndTheStandbyLack() {
+  void theLastOldVolumeTakesTheEntriesThatTheStandbyLacks() {
     ObservedSet seen = set.read();
-    List<Diagnostic> stopped = List.of(StatusCode.OPLOG_ARCHIVING_STOPPED.warning("", ""));
     StandbyStatus standby =
         new StandbyStatus(
             SiteRole.ACTIVE,
@@ -192,15 +188,12 @@ class SideEffectsTest {
             Optional.empty(),
             List.of(),
             List.of(StatusCode.STANDBY_DISCONNECTED.warning("", "")));
-    SetStatus status =
-        seen.status()
-            .withBackup(Optional.of(new BackupStatus(BackupReport.NONE, "").withWarnings(stopped)))
-            .withStandby(Optional.of(standby));
+    SetStatus status = seen.status().withStandby(Optional.of(standby));
     ObservedSet behind =
         new ObservedSet(seen.statefulSet(), "mongo", seen.snapshot(), status, seen.podObjects());
 
     assertThat(codes(SideEffects.ofLastOldVolumes(behind, List.of("db-0"))))
-        .contains(SideEffectReason.ARCHIVE_BEHIND, SideEffectReason.STANDBY_BEHIND);
+        .contains(SideEffectReason.STANDBY_BEHIND);
   }
 
   @Test

@@ -38,6 +38,11 @@ final class Job {
   /** What a command says before it restarts a member that majority writes need. */
   private static final String ANNOUNCEMENT = "so majority writes wait while";
 
+  /** No repetition can save what a fault has kept the switch of an in-place restore from saving. */
+  private static final String FINISH = "--in-place --finish";
+
+  private static final String DISCARD = "--discard-unsaved";
+
   /** A part of an operation. */
   sealed interface Step {
     /** A command line without quotes, unless it is one of kubectl. It is asked for only once. */
@@ -99,6 +104,9 @@ final class Job {
         case Step.Command it -> {
           line = line == null ? it.line().get() : line;
           type(line);
+          if (exitCode == REFUSED && line.contains(FINISH) && lastOutput.contains(DISCARD)) {
+            type(line + " " + DISCARD);
+          }
           if (exitCode != 0) {
             return;
           }

@@ -10,6 +10,7 @@ import io.setkeeper.testkit.Needs;
 import io.setkeeper.testkit.Printed;
 import io.setkeeper.testkit.TempDirectory;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -500,7 +501,7 @@ class TwoClustersIT {
     StringBuilder content = new StringBuilder();
     try (Stream<Path> files = Files.walk(directory)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
-        content.append(Files.readString(file));
+        content.append(Files.readString(file, StandardCharsets.ISO_8859_1));
       }
     }
     return content.toString();

@@ -40,7 +40,7 @@ class RolledBackWritesIT {
   private static final Cli setkeeper = set.cli();
 
   @Test
-  void theOwnerIsToldAndCanFetchTheDocumentsBeforeTheVolumeIsDeleted(@TempDir Path directory) {
+  void theOwnerIsToldAndTheDocumentsAreSavedBeforeTheVolumeIsDeleted(@TempDir Path directory) {
     String pod = loseWrites();
 
     Status.awaitHealthy(setkeeper, it -> it.path("warnings").toString().contains(LOSS));
@@ -67,8 +67,15 @@ class RolledBackWritesIT {
             setkeeper.ok(
                 "resize", "statefulset/mongo", "--new-volumes", "--storage", "20Gi", "--dry-run"))
         .contains(LOSS);
-    assertThat(setkeeper.ok("replace", "pod/" + pod, "--initial-sync"))
-        .containsSubsequence("The rollback files of " + pod, LOSS, "cp -R", "Deleting the pod");
+    shell.ok("mkdir repository && git init -q repository");
+    assertThat(shell.ok("cd repository && setkeeper replace pod/" + pod + " --initial-sync"))
+        .containsSubsequence("Saved the rollback files of " + pod, LOSS, "Deleting the pod");
+    assertThat(
+            shell
+                .ok("grep -rao --exclude-dir=local.oplog.rs lost-order repository/setkeeper-saved")
+                .lines())
+        .hasSize(500);
+    assertThat(shell.ok("git -C repository status --porcelain")).isEmpty();
     assertThat(setkeeper.ok("status")).doesNotContain(LOSS);
   }
 

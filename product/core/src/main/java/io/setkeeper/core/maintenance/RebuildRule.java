@@ -9,7 +9,6 @@ import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.storage.Replace;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,15 +27,14 @@ import java.util.Optional;
  *       that far is cancelled, because the other operation may wait for it.
  *   <li>A fault that returns has a cause that a new volume does not cure, so it is left to a
  *       person.
- *   <li>Rollback files may be the only copy of lost writes, so a person gets a day to fetch them.
- *       After that, the missing member is the greater risk.
+ *   <li>Rollback files may be the only copy of lost writes, and a run has no disk to save them on.
+ *       So such a volume is left to a person.
  * </ul>
  */
 record RebuildRule(ReplicaSet set, Instant now) {
   /** A fault within this time of a member's rebuild counts as the same one. */
   private static final Duration RELAPSE = Duration.ofDays(30);
 
-  private static final Duration TIME_TO_FETCH = Duration.ofDays(1);
   private static final Duration STALLED = Duration.ofHours(1);
 
   List<MaintenanceTask> decide() {
@@ -65,14 +63,8 @@ record RebuildRule(ReplicaSet set, Instant now) {
           Level.FAILURE,
           MaintenanceReason.FAULT_RETURNED.with(pod, replica.rebuiltAt().orElseThrow(), evidence));
     }
-    Optional<Instant> keptUntil =
-        replica
-            .rolledBackAt()
-            .map(it -> it.plus(TIME_TO_FETCH).truncatedTo(ChronoUnit.SECONDS))
-            .filter(now::isBefore);
-    if (keptUntil.isPresent()) {
-      return report(
-          Level.WARNING, MaintenanceReason.ROLLBACK_FILES.with(pod, keptUntil.get(), evidence));
+    if (replica.rolledBackAt().isPresent()) {
+      return report(Level.WARNING, MaintenanceReason.ROLLBACK_FILES.with(pod, evidence));
     }
     StepReason why = MaintenanceReason.REBUILD.with(pod, evidence);
     Optional<StepReason> other =
@@ -97,6 +89,11 @@ record RebuildRule(ReplicaSet set, Instant now) {
               set.name(),
               replica.ordinal(),
               MaintenanceReason.INTERRUPTED.with(pod, set.operation().get())));
+    }
+    if (hasData && replica.rolledBackAt().isPresent()) {
+      return List.of(
+          new MaintenanceTask.CancelRebuild(
+              set.name(), replica.ordinal(), MaintenanceReason.ROLLED_BACK.with(pod)));
     }
     MaintenanceTask next =
         hasData && replica.fault().isEmpty()

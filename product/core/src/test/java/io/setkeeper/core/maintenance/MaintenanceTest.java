@@ -138,24 +138,23 @@ class MaintenanceTest {
   }
 
   @Test
-  void aRebuildWaitsADayForAPersonToFetchRollbackFiles() {
-    assertThat(decide(ALL, false, damagedAfterRollback(minutes(-60))))
-        .containsExactly(
-            MaintenanceReason.ROLLBACK_FILES.with("db-1", minutes(23 * 60), "damaged"));
-    assertThat(decide(ALL, false, damagedAfterRollback(minutes(-24 * 60))))
-        .containsExactly(MaintenanceReason.REBUILD.with("db-1", "damaged"));
+  void aVolumeWithRollbackFilesOfAnyAgeIsLeftToAPerson() {
+    assertThat(decide(ALL, false, damagedAfterRollback(RebuildStage.NONE)))
+        .containsExactly(MaintenanceReason.ROLLBACK_FILES.with("db-1", "damaged"));
+    assertThat(decide(ALL, false, damagedAfterRollback(RebuildStage.BEGUN)))
+        .containsExactly(MaintenanceReason.ROLLED_BACK.with("db-1"));
   }
 
-  private static Replica damagedAfterRollback(Instant at) {
+  private static Replica damagedAfterRollback(RebuildStage stage) {
     return new Replica(
         1,
         "db-1",
         Health.SILENT,
         Optional.of(new DataFault("db-1", "uid", DataFault.Kind.DAMAGED, "damaged")),
         Optional.empty(),
-        RebuildStage.NONE,
+        stage,
         Optional.empty(),
-        Optional.of(at));
+        Optional.of(minutes(-365 * 24 * 60)));
   }
 
   @Test

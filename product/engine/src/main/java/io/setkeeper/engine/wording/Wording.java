@@ -11,8 +11,6 @@ import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.RuntimeTarget;
 import io.setkeeper.remote.cluster.ShardedCluster;
-import io.setkeeper.status.problem.RemedyCommands;
-import io.setkeeper.status.vitals.MemberRollbacks;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -146,7 +144,6 @@ public record Wording(RuntimeTarget runtime, MongoSet set, Optional<String> clus
     return switch (fact) {
       case StepReason inner -> of(inner);
       case Duration time -> text(time);
-      case MemberRollbacks files -> files.fetch(new RemedyCommands(runtime, set.namespace()));
       case List<?> list -> list.stream().map(this::text).collect(Collectors.joining(", "));
       default -> fact.toString();
     };

@@ -11,7 +11,6 @@ import io.setkeeper.engine.Operation;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.RollOutChecks;
-import io.setkeeper.engine.RollbackFilesReason;
 import io.setkeeper.engine.SideEffectReason;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.engine.wording.Wording;
@@ -29,6 +28,8 @@ import io.setkeeper.operations.storage.replace.RebuildAnnotations;
 import io.setkeeper.operations.storage.replace.ReplaceProcedure;
 import io.setkeeper.operations.storage.replace.ReplaceReason;
 import io.setkeeper.operations.storage.replace.ReplaceRequest;
+import io.setkeeper.operations.storage.rescue.RescueOptions;
+import io.setkeeper.operations.storage.rescue.RescueReason;
 import io.setkeeper.operations.storage.resize.VolumeReason;
 import io.setkeeper.operations.storage.spread.SpreadProcedure;
 import io.setkeeper.operations.storage.spread.SpreadReason;
@@ -350,16 +351,7 @@ public final class MaintenanceRun implements AutoCloseable {
   private Duration step(MaintenanceTask.Rebuild task) {
     switch (operation(task).step()) {
       case StepResult.Begun(List<StepReason> notes) -> {
-        for (StepReason note : losses(notes)) {
-          printStep(task, note);
-          if (note.code() == RollbackFilesReason.ON_VOLUME) {
-            recorder.action(
-                task.statefulSet(),
-                Events.Type.WARNING,
-                "Rebuild deletes rollback files",
-                text(task.statefulSet(), note));
-          }
-        }
+        losses(notes).forEach(it -> printStep(task, it));
         return step(task);
       }
       case StepResult.Running running -> {
@@ -414,7 +406,8 @@ public final class MaintenanceRun implements AutoCloseable {
 
   private Operation operation(MaintenanceTask.Spread task) {
     return spreads.computeIfAbsent(
-        task.statefulSet(), it -> SpreadProcedure.of(target(set(it)), true));
+        task.statefulSet(),
+        it -> SpreadProcedure.of(target(set(it)), true, RescueOptions.UNATTENDED));
   }
 
   private void abort(String statefulSet, Operation spread) {
@@ -427,8 +420,7 @@ public final class MaintenanceRun implements AutoCloseable {
 
   private static List<StepReason> losses(List<StepReason> notes) {
     return notes.stream()
-        .filter(
-            it -> it.code() instanceof RollbackFilesReason || it.code() instanceof SideEffectReason)
+        .filter(it -> it.code() instanceof RescueReason || it.code() instanceof SideEffectReason)
         .toList();
   }
 
@@ -438,7 +430,8 @@ public final class MaintenanceRun implements AutoCloseable {
         _ ->
             ReplaceProcedure.of(
                 target(set(task.statefulSet())),
-                new ReplaceRequest(task.ordinal(), false, true, false)));
+                new ReplaceRequest(task.ordinal(), false, true, false),
+                RescueOptions.UNATTENDED));
   }
 
   /** What makes a task the same as one of an earlier pass. */

@@ -67,7 +67,7 @@ public record MemberRollbacks(String pod, Optional<String> container, VolumeRoll
   }
 
   /** The command that copies the rollback files into the working directory. */
-  public String fetch(RemedyCommands commands) {
+  private String fetch(RemedyCommands commands) {
     if (commands.runtime().isLocal()) {
       return "cp -R %s %s".formatted(ShellWord.of(rollbacks.directory() + "/."), copy());
     }

@@ -21,7 +21,6 @@ import io.setkeeper.engine.OperationGuard;
 import io.setkeeper.engine.OperationReason;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.Plan;
-import io.setkeeper.engine.RollbackFilesReason;
 import io.setkeeper.engine.SetClient;
 import io.setkeeper.engine.SetProcedure;
 import io.setkeeper.engine.StepResult;
@@ -35,6 +34,9 @@ import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.template.SidecarContract;
 import io.setkeeper.mongodb.Mongods;
+import io.setkeeper.operations.storage.rescue.RescueOptions;
+import io.setkeeper.operations.storage.rescue.UnarchivedOplog;
+import io.setkeeper.operations.storage.rescue.VolumeRescue;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.status.ClusterStatusReader;
@@ -57,18 +59,22 @@ public final class DrainProcedure implements SetProcedure {
   private final ShardedCluster cluster;
   private final DrainRequest request;
   private final ClusterStatusReader reader;
+  private final VolumeRescue rescue;
   private Optional<StepReason> lastWait = Optional.empty();
   private Instant waitsSince = Instant.EPOCH;
 
-  private DrainProcedure(OperationTarget target, ShardedCluster cluster, DrainRequest request) {
+  private DrainProcedure(
+      OperationTarget target, ShardedCluster cluster, DrainRequest request, RescueOptions options) {
     this.target = target;
     this.cluster = cluster;
     this.request = request;
     this.reader = target.reader(cluster, target::access);
+    this.rescue = VolumeRescue.of(target, options);
   }
 
   /** The operation for the target, which is a shard of this cluster. */
-  public static Operation of(OperationTarget target, ShardedCluster cluster, DrainRequest request) {
+  public static Operation of(
+      OperationTarget target, ShardedCluster cluster, DrainRequest request, RescueOptions options) {
     return new Operation(
         () -> {
           // The coordinator continues a drain that has begun, with or without this command.
@@ -79,7 +85,7 @@ public final class DrainProcedure implements SetProcedure {
               .isEmpty()) {
             OperationGuard.of(target).admit(OperationKind.DRAIN, "drain shard");
           }
-          return new DrainProcedure(target, cluster, request);
+          return new DrainProcedure(target, cluster, request, options);
         });
   }
 
@@ -104,7 +110,12 @@ public final class DrainProcedure implements SetProcedure {
 
   @Override
   public ObservedSet read() {
-    return new SetClient(target.kube(), target.set(), reader.reader(target.set())).read();
+    return client().read();
+  }
+
+  /** It shares the reader, so it is not closed. */
+  private SetClient client() {
+    return new SetClient(target.kube(), target.set(), reader.reader(target.set()));
   }
 
   private Drain drain() {
@@ -120,7 +131,9 @@ public final class DrainProcedure implements SetProcedure {
     }
     if (drain.cluster().shard(drain.statefulSet()).isEmpty()) {
       return Plan.withoutSteps(
-          next instanceof Next.Wait<Drain.Step>(StepReason why) ? List.of(why) : summary(set));
+          next instanceof Next.Wait<Drain.Step>(StepReason why)
+              ? List.of(why)
+              : summary(set, rescue.plan(set.podObjects())));
     }
     requireHoldSupport();
     Shard shard = drain.shard();
@@ -160,7 +173,12 @@ public final class DrainProcedure implements SetProcedure {
     }
     return next instanceof Next.Wait<Drain.Step>(StepReason why)
         ? new StepResult.Waiting(why, drain.explains(standstill(why), this::cleanupDelay))
-        : carryOut(next, set, target.patches(), _ -> order(set, drain), () -> summary(set));
+        : carryOut(
+            next,
+            set,
+            target.patches(),
+            _ -> order(set, drain),
+            () -> summary(set, rescue.save(set.podObjects())));
   }
 
   /** How long the drain has waited for this same reason, which counts what is left. */
@@ -265,7 +283,8 @@ public final class DrainProcedure implements SetProcedure {
     return notes;
   }
 
-  private List<StepReason> summary(ObservedSet set) {
+  /** The commands that delete the volumes are printed only if that loses nothing. */
+  private List<StepReason> summary(ObservedSet set, VolumeRescue.Findings files) {
     MongoSet shard = target.set();
     OptionalInt ordinal = StatefulSetObject.ordinal(shard.name(), cluster.name() + "-shard");
     String record = DeclaredSet.recordName(shard.name());
@@ -274,8 +293,10 @@ public final class DrainProcedure implements SetProcedure {
             .map(Json::name)
             .filter(shard::ownsPvc)
             .map("pvc/"::concat);
-    List<StepReason> lines = new ArrayList<>();
-    lines.addAll(RollbackFilesReason.of(set.podObjects()));
+    List<String> pods = set.podObjects().stream().map(Json::name).toList();
+    VolumeRescue.Findings oplog =
+        rescue.unarchived(set, pods, UnarchivedOplog.Starts.askedBy(client()));
+    List<StepReason> lines = new ArrayList<>(files.and(oplog).notesOrRefuse());
     lines.add(DrainReason.REMOVED.with(cluster.toString()));
     lines.add(
         ChartValues.release(set.statefulSet())

@@ -7,6 +7,7 @@ import io.setkeeper.core.state.Plural;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.mongodb.ExportedEntry;
+import io.setkeeper.operations.storage.rescue.SaveDirectory;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -31,7 +32,7 @@ final class DivergedWrites implements AutoCloseable {
   private OpTime first = OpTime.NONE;
   private boolean isSaved;
 
-  DivergedWrites(FencedSite site, Path directory) {
+  DivergedWrites(FencedSite site, SaveDirectory directory) {
     pod = site.mostAdvanced().orElseThrow();
     promotedAt = site.promotedAt();
     end = site.written(pod);
@@ -42,11 +43,10 @@ final class DivergedWrites implements AutoCloseable {
             : OpTime.NONE;
     file =
         directory
-            .toAbsolutePath()
-            .normalize()
+            .path()
             .resolve("%s-writes-%d-%d.jsonl".formatted(pod.name(), end.seconds(), end.increment()));
     try {
-      partial = Files.createTempFile(Files.createDirectories(directory), pod.name(), ".partial");
+      partial = Files.createTempFile(directory.create(), pod.name(), ".partial");
       partial.toFile().deleteOnExit();
     } catch (IOException e) {
       throw new BlockedException(RejoinReason.NOT_WRITTEN.with(file, e));

@@ -16,6 +16,7 @@ import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.operations.storage.replace.ReplaceReason;
+import io.setkeeper.operations.storage.rescue.VolumeRescue;
 import io.setkeeper.remote.cluster.PodInfo;
 import java.util.Comparator;
 import java.util.List;
@@ -137,6 +138,11 @@ record FencedSite(List<JsonNode> pvcs, ObservedSet set) {
   List<JsonNode> diverged() {
     return pvcsOf(
         it -> set.snapshot().pod(it).filter(this::isFenced).isPresent() || isReplacedUnread(it));
+  }
+
+  /** The pods of those PVCs. */
+  List<JsonNode> divergedPods() {
+    return VolumeRescue.pods(set, diverged().stream().map(it -> set.podName(ordinal(it))).toList());
   }
 
   /** The PVCs whose oplog can't be read, and may have writes that the others lack. */

@@ -16,7 +16,6 @@ import io.setkeeper.engine.OperationGuard;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.Procedure;
-import io.setkeeper.engine.RollbackFilesReason;
 import io.setkeeper.engine.SetClient;
 import io.setkeeper.engine.SideEffects;
 import io.setkeeper.engine.StepResult;
@@ -30,11 +29,13 @@ import io.setkeeper.mongodb.ExportedEntry;
 import io.setkeeper.mongodb.vitals.SyncProgress;
 import io.setkeeper.operations.storage.replace.ReplaceReason;
 import io.setkeeper.operations.storage.replace.VolumeRenewal;
+import io.setkeeper.operations.storage.rescue.RescueOptions;
+import io.setkeeper.operations.storage.rescue.SaveDirectory;
+import io.setkeeper.operations.storage.rescue.VolumeRescue;
 import io.setkeeper.operations.storage.resize.InitialSync;
 import io.setkeeper.operations.storage.resize.PvcDeletion;
 import io.setkeeper.operations.storage.resize.VolumeReason;
 import io.setkeeper.remote.cluster.Ref;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +71,8 @@ public final class RejoinProcedure implements Procedure<FencedSite> {
 
   private final OperationTarget target;
   private final Client client;
-  private final Path directory;
+  private final SaveDirectory directory;
+  private final VolumeRescue rescue;
   private final Predicate<StepReason> confirms;
   private final VolumeRenewal renewal;
   private Stage stage = Stage.SAVE;
@@ -79,10 +81,14 @@ public final class RejoinProcedure implements Procedure<FencedSite> {
   private List<String> kept = List.of();
 
   RejoinProcedure(
-      OperationTarget target, Client client, Path directory, Predicate<StepReason> confirms) {
+      OperationTarget target,
+      Client client,
+      RescueOptions options,
+      Predicate<StepReason> confirms) {
     this.target = target;
     this.client = client;
-    this.directory = directory;
+    this.directory = options.directory().orElseThrow();
+    this.rescue = VolumeRescue.of(target, options);
     this.confirms = confirms;
     this.renewal = new VolumeRenewal(target.kube(), target.set().namespace());
   }
@@ -90,16 +96,16 @@ public final class RejoinProcedure implements Procedure<FencedSite> {
   /**
    * The operation.
    *
-   * @param directory where the writes are saved
+   * @param options has the directory where the writes are saved
    * @param confirms answers a question, once their summary has been returned
    */
   public static Operation of(
-      OperationTarget target, Path directory, Predicate<StepReason> confirms) {
+      OperationTarget target, RescueOptions options, Predicate<StepReason> confirms) {
     return new Operation(
         () -> {
           OperationGuard.of(target).admitRestarts();
           return new RejoinProcedure(
-              target, new Live(target.openAsUser(target.access())), directory, confirms);
+              target, new Live(target.openAsUser(target.access())), options, confirms);
         });
   }
 
@@ -129,7 +135,8 @@ public final class RejoinProcedure implements Procedure<FencedSite> {
       steps.add(RejoinReason.DELETE.with(names(old)));
     }
     steps.add(RejoinReason.SYNC.with());
-    return Plan.withoutSteps(List.of())
+    VolumeRescue.Findings files = rescue.plan(site.hasBegun() ? List.of() : site.divergedPods());
+    return new Plan(List.of(), List.of(), files.obstacles(), files.notes(), List.of())
         .after(steps)
         .noting(List.of(ToleranceReason.WITH_STANDBY.with()));
   }
@@ -154,7 +161,7 @@ public final class RejoinProcedure implements Procedure<FencedSite> {
     oldUids = uids(site.diverged());
     kept = site.volumesToKeep();
     return Stream.concat(
-            RollbackFilesReason.of(site.set().podObjects()).stream(),
+            rescue.save(site.divergedPods()).notesOrRefuse().stream(),
             Stream.of(ToleranceReason.WITH_STANDBY.with()))
         .toList();
   }

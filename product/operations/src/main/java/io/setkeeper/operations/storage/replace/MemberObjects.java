@@ -52,6 +52,11 @@ public record MemberObjects(
         && !hasCondemnedPvc();
   }
 
+  /** Whether the decision to delete the old volumes is still to come. */
+  boolean awaitsDeletion(Stage stage) {
+    return (stage == Stage.NOT_BEGUN || stage == Stage.BEGUN) && !hasCondemnedPvc();
+  }
+
   public boolean hasCondemnedPvc() {
     return pvcs.stream().anyMatch(it -> VoteHold.isCondemned(set, ordinal, it));
   }

@@ -1,8 +1,11 @@
 package io.setkeeper.operations.storage.replace;
 
+import io.setkeeper.core.state.OpTime;
+import io.setkeeper.core.state.Pod;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.SetClient;
 import io.setkeeper.mongodb.StoredData;
+import io.setkeeper.operations.storage.rescue.UnarchivedOplog;
 import java.util.Optional;
 
 /** What a replacement asks the members. */
@@ -12,6 +15,9 @@ public interface ReplaceClient extends AutoCloseable {
 
   /** The size of the data, as the primary reports it; empty if it does not. */
   Optional<StoredData> storedData(ObservedSet seen);
+
+  /** The oldest entry of a member's oplog; empty if it does not answer. */
+  Optional<OpTime> oplogStart(Pod pod);
 
   @Override
   default void close() {}
@@ -27,6 +33,11 @@ public interface ReplaceClient extends AutoCloseable {
       @Override
       public Optional<StoredData> storedData(ObservedSet seen) {
         return seen.anyPrimary().flatMap(_ -> client.storedData(seen));
+      }
+
+      @Override
+      public Optional<OpTime> oplogStart(Pod pod) {
+        return UnarchivedOplog.Starts.askedBy(client).of(pod);
       }
 
       @Override

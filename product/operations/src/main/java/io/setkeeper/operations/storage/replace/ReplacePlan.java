@@ -4,13 +4,13 @@ import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.storage.ReplaceState;
 import io.setkeeper.core.plan.storage.ReplaceStep;
-import io.setkeeper.engine.RollbackFilesReason;
 import io.setkeeper.engine.ToleranceNotes;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.ExpandedStorage;
+import io.setkeeper.operations.storage.rescue.VolumeRescue;
 import io.setkeeper.operations.storage.resize.ConfigOnlySettings;
 import io.setkeeper.operations.storage.resize.InitialSync;
 import io.setkeeper.operations.storage.resize.VolumeReason;
@@ -98,7 +98,7 @@ record ReplacePlan(
   /** What a person should know before the volume is deleted. */
   private List<StepReason> notes() {
     List<StepReason> notes = new ArrayList<>();
-    RollbackFilesReason.of(member.set(), member.name()).ifPresent(notes::add);
+    notes.addAll(VolumeRescue.unknown(member.set(), List.of(member.name())));
     sync.flatMap(it -> it.seed().note()).ifPresent(notes::add);
     sync.filter(it -> it.seed().time().isEmpty())
         .ifPresent(

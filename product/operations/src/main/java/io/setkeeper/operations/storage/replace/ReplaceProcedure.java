@@ -23,6 +23,8 @@ import io.setkeeper.engine.ToleranceNotes;
 import io.setkeeper.engine.standby.SiteProgress;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.mongodb.StoredData;
+import io.setkeeper.operations.storage.rescue.RescueOptions;
+import io.setkeeper.operations.storage.rescue.VolumeRescue;
 import io.setkeeper.operations.storage.resize.InitialSync;
 import io.setkeeper.operations.storage.resize.PvcDeletion;
 import io.setkeeper.operations.storage.resize.SeedForecast;
@@ -41,6 +43,7 @@ public final class ReplaceProcedure implements SetProcedure {
   private final StatefulSetPatches patches;
   private final InstantSource clock;
   private final ReplaceRequest request;
+  private final VolumeRescue rescue;
   private final boolean isSandbox;
   private final MemberReader reader;
   private final PvcDeletion deletion;
@@ -54,11 +57,13 @@ public final class ReplaceProcedure implements SetProcedure {
       StatefulSetPatches patches,
       InstantSource clock,
       ReplaceRequest request,
+      VolumeRescue rescue,
       boolean isSandbox) {
     this.client = client;
     this.patches = patches;
     this.clock = clock;
     this.request = request;
+    this.rescue = rescue;
     this.isSandbox = isSandbox;
     this.reader = new MemberReader(patches.kube(), patches.statefulSet().namespace());
     this.renewal = new VolumeRenewal(patches.kube(), patches.statefulSet().namespace());
@@ -66,7 +71,8 @@ public final class ReplaceProcedure implements SetProcedure {
   }
 
   /** The operation that gives a member new volumes. */
-  public static Operation of(OperationTarget target, ReplaceRequest request) {
+  public static Operation of(
+      OperationTarget target, ReplaceRequest request, RescueOptions options) {
     return new Operation(
         () -> {
           OperationGuard.of(target).admitReplacement(request.ordinal());
@@ -75,6 +81,7 @@ public final class ReplaceProcedure implements SetProcedure {
               target.patches(),
               target.clock(),
               request,
+              VolumeRescue.of(target, options),
               target.runtime().isLocal());
         });
   }
@@ -108,6 +115,17 @@ public final class ReplaceProcedure implements SetProcedure {
 
   @Override
   public Plan plan(ObservedSet set) {
+    return plan(set, rescue.plan(toRescue(set)));
+  }
+
+  private List<JsonNode> toRescue(ObservedSet set) {
+    MemberObjects member = member(set);
+    return member.awaitsDeletion(state(member).stage())
+        ? member.pod().stream().toList()
+        : List.of();
+  }
+
+  private Plan plan(ObservedSet set, VolumeRescue.Findings files) {
     MemberObjects member = member(set);
     ReplaceState state = state(member);
     ReplacePlan plan =
@@ -132,12 +150,18 @@ public final class ReplaceProcedure implements SetProcedure {
           .missingClass(member)
           .ifPresent(name -> obstacles.add(VolumeReason.UNKNOWN_CLASS.with(name)));
     }
+    VolumeRescue.Findings found =
+        state.stage() == Stage.NOT_BEGUN
+            ? files.and(rescue.unarchived(set, List.of(member.name()), client::oplogStart))
+            : files;
+    obstacles.addAll(found.obstacles());
     return new Plan(
-        List.of(),
-        left.stream().flatMap(step -> plan.of(step).stream()).map(Plan.Step::new).toList(),
-        List.copyOf(obstacles),
-        plan.notes(ToleranceNotes.of(set, isSandbox)),
-        List.of(ReplaceReason.WHEN_STEPS_BEGIN.with()));
+            List.of(),
+            left.stream().flatMap(step -> plan.of(step).stream()).map(Plan.Step::new).toList(),
+            List.copyOf(obstacles),
+            plan.notes(ToleranceNotes.of(set, isSandbox)),
+            List.of(ReplaceReason.WHEN_STEPS_BEGIN.with()))
+        .noting(found.notes());
   }
 
   private InitialSync sync(StoredData data, ObservedSet set) {
@@ -154,6 +178,13 @@ public final class ReplaceProcedure implements SetProcedure {
 
   @Override
   public List<StepReason> begin(ObservedSet set) {
+    List<StepReason> notes = new ArrayList<>(check(set));
+    notes.addAll(rescue.save(toRescue(set)).notesOrRefuse());
+    return notes;
+  }
+
+  /** The part of {@link #begin} that writes no file. */
+  public List<StepReason> check(ObservedSet set) {
     MemberObjects member = member(set);
     ReplaceState state = state(member);
     if (state.stage() == Stage.NOT_BEGUN) {
@@ -163,7 +194,7 @@ public final class ReplaceProcedure implements SetProcedure {
         instanceof Next.Halt<ReplaceStep>(StepReason why)) {
       throw BlockedException.unhealthy(why);
     }
-    Plan plan = plan(set);
+    Plan plan = plan(set, VolumeRescue.Findings.NONE);
     BlockedException.throwIfPresent(plan.obstacles().stream().findFirst());
     if (state.stage() == Stage.NOT_BEGUN) {
       renewal.check(member);
@@ -204,7 +235,10 @@ public final class ReplaceProcedure implements SetProcedure {
             next,
             set,
             patches,
-            step -> unattended(step, member).orElseGet(() -> apply(step, member)),
+            step ->
+                unattended(step, member)
+                    .or(() -> rescue(step, member, state))
+                    .orElseGet(() -> apply(step, member)),
             () -> summary(member));
     return switch (next) {
       case Next.Wait<ReplaceStep> _ when reached == Stage.RENEWED ->
@@ -229,6 +263,14 @@ public final class ReplaceProcedure implements SetProcedure {
           case RETURN_VOTE, END -> Optional.empty();
         };
     return why.filter(_ -> request.isAutomatic()).map(StepResult.Waiting::new);
+  }
+
+  /** A wait for the archive comes before the vote is taken, so that it costs no fault tolerance. */
+  private Optional<StepResult> rescue(ReplaceStep step, MemberObjects member, ReplaceState state) {
+    return (step == ReplaceStep.TAKE_VOTE || step == ReplaceStep.DELETE_VOLUME)
+            && member.awaitsDeletion(state.stage())
+        ? rescue.before(member.set(), member.name(), client::oplogStart)
+        : Optional.empty();
   }
 
   private StepResult apply(ReplaceStep step, MemberObjects member) {

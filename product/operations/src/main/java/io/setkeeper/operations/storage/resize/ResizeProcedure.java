@@ -14,7 +14,6 @@ import io.setkeeper.engine.OperationGuard;
 import io.setkeeper.engine.OperationReason;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.Plan;
-import io.setkeeper.engine.RollbackFilesReason;
 import io.setkeeper.engine.SetClient;
 import io.setkeeper.engine.SetProcedure;
 import io.setkeeper.engine.SideEffects;
@@ -24,6 +23,9 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.mongodb.StoredData;
+import io.setkeeper.operations.storage.rescue.RescueOptions;
+import io.setkeeper.operations.storage.rescue.UnarchivedOplog;
+import io.setkeeper.operations.storage.rescue.VolumeRescue;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.status.problem.ProblemReader;
@@ -44,18 +46,22 @@ public final class ResizeProcedure implements SetProcedure {
   private final ResizeGoal goal;
   private final SetClient client;
   private final StatefulSetRecreation recreation;
+  private final VolumeRescue rescue;
+  private final UnarchivedOplog.Starts oplogStarts;
   private boolean hasWork;
 
-  private ResizeProcedure(OperationTarget target, ResizeRequest request) {
+  private ResizeProcedure(OperationTarget target, ResizeRequest request, RescueOptions options) {
     this.target = target;
     this.request = request;
     this.goal = new ResizeGoal(request);
     this.client = target.openAsUser(target.access());
     this.recreation = new StatefulSetRecreation(target.kube(), target.set().ref(), goal);
+    this.rescue = VolumeRescue.of(target, options);
+    this.oplogStarts = UnarchivedOplog.Starts.askedBy(client);
   }
 
   /** The operation that gives the members the requested volumes. */
-  public static Operation of(OperationTarget target, ResizeRequest request) {
+  public static Operation of(OperationTarget target, ResizeRequest request, RescueOptions options) {
     return new Operation(
         () -> {
           if (request.recreate()) {
@@ -64,7 +70,7 @@ public final class ResizeProcedure implements SetProcedure {
           } else {
             OperationGuard.of(target).admit(OperationKind.VOLUME_EXPANSION, "resize");
           }
-          return new ResizeProcedure(target, request);
+          return new ResizeProcedure(target, request, options);
         });
   }
 
@@ -96,12 +102,13 @@ public final class ResizeProcedure implements SetProcedure {
       return Plan.withoutSteps(nothingToDo(volumes));
     }
     Optional<InitialSync> sync = sync(set);
+    VolumeRescue.Findings found =
+        rescue.plan(VolumeRescue.pods(set, toRescue(volumes))).and(unarchived(volumes));
     return new Plan(
             List.of(),
             left.stream().map(it -> describe(it, volumes, sync)).map(Plan.Step::new).toList(),
-            obstacles(volumes, sync),
-            Stream.concat(
-                    rollbackFiles(volumes).stream(), sync.flatMap(it -> it.seed().note()).stream())
+            Stream.concat(obstacles(volumes, sync).stream(), found.obstacles().stream()).toList(),
+            Stream.concat(found.notes().stream(), sync.flatMap(it -> it.seed().note()).stream())
                 .toList(),
             List.of(VolumeReason.WHEN_STEPS_BEGIN.with()))
         .noting(faultTolerance(volumes));
@@ -117,7 +124,8 @@ public final class ResizeProcedure implements SetProcedure {
     Optional<InitialSync> sync = sync(set);
     BlockedException.throwIfPresent(obstacles(volumes, sync).stream().findFirst());
     return Stream.of(
-            rollbackFiles(volumes).stream(),
+            unarchived(volumes).notesOrRefuse().stream(),
+            rescue.save(VolumeRescue.pods(set, toRescue(volumes))).notesOrRefuse().stream(),
             sync.stream().flatMap(InitialSync::estimate),
             faultTolerance(volumes).stream().filter(_ -> request.recreate()))
         .flatMap(it -> it)
@@ -136,14 +144,30 @@ public final class ResizeProcedure implements SetProcedure {
     return ToleranceNotes.of(set, target.runtime().isLocal());
   }
 
-  private List<StepReason> rollbackFiles(MemberVolumes volumes) {
-    return left(volumes).stream()
-        .flatMap(
-            step ->
-                step instanceof ResizeStep.RenewVolume(int ordinal)
-                    ? RollbackFilesReason.of(volumes.set(), volumes.pod(ordinal)).stream()
-                    : Stream.empty())
+  /** The pods whose volumes are to be deleted, unless that is already decided. */
+  private List<String> toRescue(MemberVolumes volumes) {
+    List<ResizeStep> left = left(volumes);
+    ObservedSet set = volumes.set();
+    return set.ordinals()
+        .filter(it -> left.contains(new ResizeStep.RenewVolume(it)))
+        .filter(it -> volumes.pvc(it).filter(pvc -> VoteHold.isCondemned(set, it, pvc)).isEmpty())
+        .mapToObj(volumes::pod)
         .toList();
+  }
+
+  /** Once the StatefulSet has changed, the operation waits for the archive instead of refusing. */
+  private VolumeRescue.Findings unarchived(MemberVolumes volumes) {
+    return volumes.wanted().isIn(volumes.set().statefulSet())
+        ? VolumeRescue.Findings.NONE
+        : rescue.unarchived(volumes.set(), toRescue(volumes), oplogStarts);
+  }
+
+  /** A wait for the archive comes before the vote is taken, so that it costs no fault tolerance. */
+  private Optional<StepResult> rescue(MemberVolumes volumes, int ordinal) {
+    String pod = volumes.pod(ordinal);
+    return toRescue(volumes).contains(pod)
+        ? rescue.before(volumes.set(), pod, oplogStarts)
+        : Optional.empty();
   }
 
   private Optional<InitialSync> sync(ObservedSet set) {
@@ -232,8 +256,10 @@ public final class ResizeProcedure implements SetProcedure {
     return switch (step) {
       case ResizeStep.GrowVolume(int ordinal) -> grow(volumes, ordinal);
       case ResizeStep.ReplaceStatefulSet() -> recreation.begin();
-      case ResizeStep.TakeVote(int ordinal) -> takeVote(volumes, ordinal);
-      case ResizeStep.RenewVolume(int ordinal) -> renew(volumes, ordinal);
+      case ResizeStep.TakeVote(int ordinal) ->
+          rescue(volumes, ordinal).orElseGet(() -> takeVote(volumes, ordinal));
+      case ResizeStep.RenewVolume(int ordinal) ->
+          rescue(volumes, ordinal).orElseGet(() -> renew(volumes, ordinal));
       case ResizeStep.ReturnVote(int ordinal) -> returnVote(volumes, ordinal);
     };
   }

@@ -6,7 +6,9 @@ import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.SiteRole;
 import io.setkeeper.core.state.Snapshot;
-import io.setkeeper.engine.RollbackFilesReason;
+import io.setkeeper.engine.BlockedException;
+import io.setkeeper.engine.OperationTarget;
+import io.setkeeper.engine.SetClient;
 import io.setkeeper.engine.SideEffects;
 import io.setkeeper.engine.ToleranceNotes;
 import io.setkeeper.engine.ToleranceReason;
@@ -17,6 +19,10 @@ import io.setkeeper.manifests.model.ExternalServices;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.mongodb.backup.Window;
+import io.setkeeper.operations.storage.rescue.RescueOptions;
+import io.setkeeper.operations.storage.rescue.UnarchivedOplog;
+import io.setkeeper.operations.storage.rescue.VolumeRescue;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
@@ -24,13 +30,16 @@ import io.setkeeper.remote.cluster.ObjectArgument;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.remote.cluster.RuntimeTarget;
 import io.setkeeper.remote.cluster.SituationReader;
+import io.setkeeper.repository.report.ReportText;
 import io.setkeeper.status.SetReports;
+import io.setkeeper.status.backup.SetBackups;
 import io.setkeeper.status.external.ExternalWarnings;
 import io.setkeeper.status.risk.NodeZones;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -106,22 +115,49 @@ public record Scaling(
     }
   }
 
-  /** The notes about rollback files on the volumes that Kubernetes deletes with their pods. */
-  public List<String> deletedRollbackFiles(RuntimeTarget runtime) {
-    Optional<MongoSet> set = MongoSet.of(current);
-    if (set.isEmpty()
-        || !Json.text(current, "spec", "persistentVolumeClaimRetentionPolicy", "whenScaled")
-            .equals("Delete")) {
+  /**
+   * Saves what only those volumes have that Kubernetes deletes with their pods, and returns the
+   * notes. The mongods are asked only if their pods report that oplog archiving has stopped.
+   *
+   * @throws CommandException if something would be lost, also in a dry run
+   */
+  public List<String> rescue(
+      Function<MongoSet, OperationTarget> targets, RescueOptions options, boolean isDryRun) {
+    Optional<OperationTarget> deleting =
+        MongoSet.of(current).filter(_ -> deletesPvcs()).map(targets);
+    if (deleting.isEmpty()) {
       return List.of();
     }
+    OperationTarget target = deleting.get();
+    List<JsonNode> pods = target.set().pods(kube);
     int end = new StatefulSetObject(current).firstOrdinal() + replicas;
     List<JsonNode> leaving =
-        set.get().pods(kube).stream()
+        pods.stream()
             .filter(it -> StatefulSetObject.ordinal(Json.name(it), ref.name()).orElse(0) >= end)
             .toList();
-    return RollbackFilesReason.of(leaving).stream()
-        .map(new Wording(runtime, set.get())::of)
-        .toList();
+    VolumeRescue rescue = VolumeRescue.of(target, options);
+    VolumeRescue.Findings found = isDryRun ? rescue.plan(leaving) : rescue.save(leaving);
+    Optional<Window> archive = SetBackups.report(pods.stream()).window();
+    if (archive.filter(it -> ReportText.hasStopped(it, target.clock().instant())).isPresent()) {
+      try (SetClient client = target.openAsUser(target.access())) {
+        List<String> names = leaving.stream().map(Json::name).toList();
+        found =
+            found.and(
+                rescue.unarchived(client.read(), names, UnarchivedOplog.Starts.askedBy(client)));
+      }
+    }
+    Wording wording = new Wording(target.runtime(), target.set());
+    try {
+      return found.notesOrRefuse().stream().map(it -> "Note: " + wording.of(it)).toList();
+    } catch (BlockedException e) {
+      throw wording.refusal(e.blocked());
+    }
+  }
+
+  private boolean deletesPvcs() {
+    return replicas < new StatefulSetObject(current).replicas()
+        && Json.text(current, "spec", "persistentVolumeClaimRetentionPolicy", "whenScaled")
+            .equals("Delete");
   }
 
   /** What the change costs the set: see {@link SideEffects}. */

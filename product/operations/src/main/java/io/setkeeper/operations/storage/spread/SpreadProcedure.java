@@ -19,7 +19,6 @@ import io.setkeeper.engine.OperationGuard;
 import io.setkeeper.engine.OperationReason;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.Plan;
-import io.setkeeper.engine.RollbackFilesReason;
 import io.setkeeper.engine.SetProcedure;
 import io.setkeeper.engine.StatefulSetPatches;
 import io.setkeeper.engine.StepResult;
@@ -31,6 +30,8 @@ import io.setkeeper.operations.storage.replace.MemberReader;
 import io.setkeeper.operations.storage.replace.ReplaceClient;
 import io.setkeeper.operations.storage.replace.ReplaceProcedure;
 import io.setkeeper.operations.storage.replace.ReplaceRequest;
+import io.setkeeper.operations.storage.rescue.RescueOptions;
+import io.setkeeper.operations.storage.rescue.VolumeRescue;
 import io.setkeeper.operations.storage.resize.InitialSync;
 import io.setkeeper.operations.storage.resize.VolumeReason;
 import io.setkeeper.operations.storage.resize.VoteHold;
@@ -53,6 +54,7 @@ public final class SpreadProcedure implements SetProcedure {
   private final StatefulSetPatches patches;
   private final InstantSource clock;
   private final boolean isAutomatic;
+  private final VolumeRescue rescue;
   private final MemberReader reader;
   private final Placeholders placeholders;
 
@@ -67,11 +69,16 @@ public final class SpreadProcedure implements SetProcedure {
   private volatile boolean hasPlaceholders;
 
   SpreadProcedure(
-      ReplaceClient client, StatefulSetPatches patches, InstantSource clock, boolean isAutomatic) {
+      ReplaceClient client,
+      StatefulSetPatches patches,
+      InstantSource clock,
+      boolean isAutomatic,
+      VolumeRescue rescue) {
     this.client = client;
     this.patches = patches;
     this.clock = clock;
     this.isAutomatic = isAutomatic;
+    this.rescue = rescue;
     this.reader = new MemberReader(patches.kube(), patches.statefulSet().namespace());
     this.placeholders = new Placeholders(patches.kube(), patches.statefulSet(), isAutomatic);
   }
@@ -81,7 +88,7 @@ public final class SpreadProcedure implements SetProcedure {
    *
    * @param isAutomatic whether {@code maintain} runs it. Then it is no failure if nothing can move.
    */
-  public static Operation of(OperationTarget target, boolean isAutomatic) {
+  public static Operation of(OperationTarget target, boolean isAutomatic, RescueOptions options) {
     return new Operation(
         () -> {
           if (target.runtime().isLocal()) {
@@ -92,7 +99,8 @@ public final class SpreadProcedure implements SetProcedure {
               ReplaceClient.of(target.openAsUser(target.access())),
               target.patches(),
               target.clock(),
-              isAutomatic);
+              isAutomatic,
+              VolumeRescue.of(target, options));
         });
   }
 
@@ -195,11 +203,13 @@ public final class SpreadProcedure implements SetProcedure {
   /** Why a move is not possible, whatever room there is. Such a move is ruled out. */
   private Optional<StepReason> obstacle(Move move, ObservedSet set) {
     try {
-      if (move.way() == Move.Way.VOLUME && isAutomatic && hasRollbackFiles(move, set)) {
+      if (move.way() == Move.Way.VOLUME
+          && isAutomatic
+          && !VolumeRescue.hasNoFiles(set, move.pod())) {
         throw new BlockedException(SpreadReason.ROLLBACK_FILES.with(move.pod()));
       }
       if (move.way() == Move.Way.VOLUME) {
-        var _ = replacement(move).begin(set);
+        var _ = replacement(move).check(set);
       }
       if (move.way() != Move.Way.VOTE) {
         var _ = reach(move, set);
@@ -212,10 +222,6 @@ public final class SpreadProcedure implements SetProcedure {
       }
       return Optional.of(e.blocked().why());
     }
-  }
-
-  private static boolean hasRollbackFiles(Move move, ObservedSet set) {
-    return RollbackFilesReason.of(set, move.pod()).isPresent();
   }
 
   private VolumeReach reach(Move move, ObservedSet set) {
@@ -235,6 +241,7 @@ public final class SpreadProcedure implements SetProcedure {
                 patches,
                 clock,
                 new ReplaceRequest(move.ordinal(), false, false, false),
+                rescue,
                 false));
   }
 
@@ -296,13 +303,22 @@ public final class SpreadProcedure implements SetProcedure {
   }
 
   private StepResult createBlockers(Move move, ObservedSet set) {
-    Optional<StepReason> obstacle = obstacle(move, set);
+    Optional<StepReason> obstacle = obstacle(move, set).or(() -> saveRollbackFiles(move, set));
     if (obstacle.isPresent()) {
       return new StepResult.Waiting(obstacle.get());
     }
     hasPlaceholders = true;
     placeholders.createBlockers(set, move);
     return new StepResult.Applied(SpreadMessages.checking(move));
+  }
+
+  /** Saves them before the first change, or rules the move out. The move's notes name the copy. */
+  private Optional<StepReason> saveRollbackFiles(Move move, ObservedSet set) {
+    List<String> pods = move.way() == Move.Way.VOLUME ? List.of(move.pod()) : List.of();
+    Optional<StepReason> failure =
+        rescue.save(VolumeRescue.pods(set, pods)).obstacles().stream().findFirst();
+    failure.ifPresent(it -> ruledOut.put(move, it));
+    return failure;
   }
 
   private StepResult ruleOut(Move move) {

@@ -26,6 +26,8 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.mongodb.ExportedEntry;
 import io.setkeeper.mongodb.vitals.SyncProgress;
+import io.setkeeper.operations.storage.rescue.RescueOptions;
+import io.setkeeper.operations.storage.rescue.RolledBackPod;
 import io.setkeeper.remote.cluster.MongoSet;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -102,7 +104,13 @@ class RejoinProcedureTest {
         fixture.target(FakeSet.described("db", "rs0", 3, "data"), InstantSource.system());
 
     assertThat(
-            new Operation(() -> new RejoinProcedure(target, new Members(), directory, answer))
+            new Operation(
+                    () ->
+                        new RejoinProcedure(
+                            target,
+                            new Members(),
+                            RescueOptions.savingTo(directory, false),
+                            answer))
                 .step())
         .asString()
         .contains("PAST_DATA_LOST{delay=PT1H, pod=db-2}", "STREAMS_ON_MEMBER");
@@ -149,7 +157,7 @@ class RejoinProcedureTest {
         .containsSubsequence("shop.a: 2 writes", "shop.b: 1 write", "is the standby now")
         .doesNotContain("Warning");
 
-    Path file = directory.resolve("db-1-writes-103-1.jsonl");
+    Path file = directory.resolve("setkeeper-saved/db-1-writes-103-1.jsonl");
     assertThat(file).hasContent("101\n103\n");
     assertThat(Files.getPosixFilePermissions(file))
         .isEqualTo(PosixFilePermissions.fromString("rw-------"));
@@ -208,6 +216,13 @@ class RejoinProcedureTest {
     before.set(2, new Mongod.Unknown("timeout", false));
 
     assertRefused("db-2 runs");
+  }
+
+  @Test
+  void rollbackFilesThatCantBeSavedPreventIt() {
+    RolledBackPod.report(set.pod(2), directory);
+
+    assertRefused("--discard-unsaved");
   }
 
   @Test
@@ -293,7 +308,10 @@ class RejoinProcedureTest {
     Wording words = new Wording(fixture.runtime(), described);
     OperationTarget target = fixture.target(described, InstantSource.fixed(Instant.EPOCH));
     return ProcedureFixture.results(
-            new Operation(() -> new RejoinProcedure(target, new Members(), directory, answer)))
+            new Operation(
+                () ->
+                    new RejoinProcedure(
+                        target, new Members(), RescueOptions.savingTo(directory, false), answer)))
         .stream()
         .flatMap(
             result ->

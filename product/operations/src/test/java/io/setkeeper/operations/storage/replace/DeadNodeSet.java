@@ -100,6 +100,11 @@ final class DeadNodeSet implements ReplaceClient {
   }
 
   @Override
+  public Optional<OpTime> oplogStart(Pod pod) {
+    return Optional.empty();
+  }
+
+  @Override
   public ObservedSet read() {
     List<ObjectNode> pods = IntStream.range(0, 3).mapToObj(set::pod).toList();
     boolean runs = syncs.isEmpty() && !Json.uid(pods.getLast()).equals("pod-2");

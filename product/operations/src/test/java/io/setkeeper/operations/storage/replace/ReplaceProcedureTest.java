@@ -19,7 +19,6 @@ import io.setkeeper.engine.Operation;
 import io.setkeeper.engine.OperationReason;
 import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.ProcedureFixture;
-import io.setkeeper.engine.RollbackFilesReason;
 import io.setkeeper.engine.SideEffectReason;
 import io.setkeeper.engine.SiteReason;
 import io.setkeeper.engine.StatefulSetPatches;
@@ -29,8 +28,13 @@ import io.setkeeper.kubernetes.exit.ExitReason;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.ExpandedStorage;
+import io.setkeeper.operations.storage.rescue.RescueOptions;
+import io.setkeeper.operations.storage.rescue.RescueReason;
+import io.setkeeper.operations.storage.rescue.RolledBackPod;
+import io.setkeeper.operations.storage.rescue.VolumeRescue;
 import io.setkeeper.operations.storage.resize.VolumeReason;
 import io.setkeeper.status.MemberSync;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -39,6 +43,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -62,6 +67,8 @@ class ReplaceProcedureTest {
   @AutoClose private final ProcedureFixture fixture = new ProcedureFixture();
   private final DeadNodeSet set = new DeadNodeSet(fixture);
   private final StatefulSetPatches patches = fixture.patches();
+  @TempDir private Path directory = Path.of("");
+  private boolean discardsUnsaved;
   private boolean wantsInitialSync;
   private Instant now = Instant.parse(DeadNodeSet.DEADLINE);
 
@@ -120,21 +127,50 @@ class ReplaceProcedureTest {
   }
 
   @Test
-  void rollbackFilesOfAnyAgeAreNamedBeforeTheFirstStep() {
-    Json.with(set.pod(2), "metadata", "annotations")
-        .put(
-            Annotations.ROLLBACKS,
-            """
-            {"directory": "/data/db/rollback", "rollbacks": [{"at": "2020-01-01T00:00:00Z",
-             "lastWrite": "2020-01-01T00:00:00Z", "inserts": 5, "hasFiles": true}]}
-            """);
+  void rollbackFilesOfAnyAgeAreSavedBeforeTheFirstStep() {
+    RolledBackPod.run(set.pod(2), "mongo", directory);
 
     try (Operation operation = operation()) {
       assertThat(operation.step())
           .isInstanceOf(StepResult.Begun.class)
           .asString()
-          .contains("ON_VOLUME", "/data/db/rollback", "5 inserts");
+          .contains("SAVED");
     }
+    assertThat(RolledBackPod.saved(directory, "db-2")).hasContent(RolledBackPod.DOCUMENT);
+  }
+
+  @Test
+  void rollbackFilesOnADeadNodeAreDeletedOnlyOnRequest() {
+    RolledBackPod.report(set.pod(2), directory);
+
+    isRefused(RescueReason.NOT_SAVED);
+    discardsUnsaved = true;
+    assertThat(run(false)).endsWith(DONE).first().asString().contains("DISCARDED", "5 inserts");
+  }
+
+  @Test
+  void aRollbackAfterTheVoteWasTakenKeepsTheVolumeUntilItsFilesAreSaved() {
+    try (Operation operation = operation()) {
+      operation.step();
+      assertThat(operation.step()).isInstanceOf(StepResult.Applied.class);
+      RolledBackPod.report(set.pod(2), directory);
+      assertThat(operation.step()).asString().contains("Waiting", "NOT_SAVED");
+      assertThat(fixture.requests("DELETE")).isEmpty();
+
+      RolledBackPod.run(set.pod(2), "mongo", directory);
+      assertThat(ProcedureFixture.results(operation)).endsWith(DONE);
+    }
+    assertThat(RolledBackPod.saved(directory, "db-2")).exists();
+  }
+
+  @Test
+  void aRebuildNeverDeletesRollbackFiles() {
+    RolledBackPod.run(set.pod(2), "mongo", directory);
+
+    assertThat(ProcedureFixture.results(rebuild("pod-2")))
+        .singleElement()
+        .asString()
+        .contains("Blocked", "UNATTENDED");
   }
 
   @Test
@@ -153,7 +189,7 @@ class ReplaceProcedureTest {
   @Test
   void aMemberThatDoesNotAnswerMayHaveRollbackFiles() {
     try (Operation operation = operation()) {
-      assertThat(operation.plan().notes()).contains(RollbackFilesReason.NOT_KNOWN.with("db-2"));
+      assertThat(operation.plan().notes()).contains(RescueReason.NOT_KNOWN.with("db-2"));
     }
   }
 
@@ -357,7 +393,12 @@ class ReplaceProcedureTest {
     set.problems =
         List.of(ExitReason.DAMAGED_DATA.error("pod/db-2", "", "").untilSolved().withFault(fault));
     return new ReplaceProcedure(
-        set, patches, () -> now, new ReplaceRequest(2, false, true, false), true);
+        set,
+        patches,
+        () -> now,
+        new ReplaceRequest(2, false, true, false),
+        rescue(RescueOptions.UNATTENDED),
+        true);
   }
 
   private void isRefused(StepReason.Code code) {
@@ -372,6 +413,10 @@ class ReplaceProcedureTest {
     return ProcedureFixture.results(procedure(discardsVolume));
   }
 
+  private VolumeRescue rescue(RescueOptions options) {
+    return new VolumeRescue(fixture.kube(), "shop", true, options);
+  }
+
   private Operation operation() {
     return new Operation(() -> procedure(false));
   }
@@ -382,6 +427,7 @@ class ReplaceProcedureTest {
         patches,
         () -> now,
         new ReplaceRequest(2, discardsVolume, false, wantsInitialSync),
+        rescue(RescueOptions.savingTo(directory, discardsUnsaved)),
         true);
   }
 

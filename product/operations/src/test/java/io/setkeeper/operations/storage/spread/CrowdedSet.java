@@ -82,6 +82,11 @@ final class CrowdedSet implements ReplaceClient {
 
   /** Each read takes five seconds. */
   @Override
+  public Optional<OpTime> oplogStart(Pod pod) {
+    return Optional.empty();
+  }
+
+  @Override
   public ObservedSet read() {
     now = now.plusSeconds(5);
     placeholders().stream().filter(it -> !Json.has(it, "status", "phase")).forEach(this::schedule);

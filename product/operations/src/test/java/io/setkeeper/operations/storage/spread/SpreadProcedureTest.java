@@ -21,8 +21,13 @@ import io.setkeeper.manifests.model.MaintenanceAnnotations;
 import io.setkeeper.operations.inventory.OperationInventory;
 import io.setkeeper.operations.storage.replace.MemberObjects;
 import io.setkeeper.operations.storage.replace.MemberReader;
+import io.setkeeper.operations.storage.rescue.RescueOptions;
+import io.setkeeper.operations.storage.rescue.RescueReason;
+import io.setkeeper.operations.storage.rescue.RolledBackPod;
+import io.setkeeper.operations.storage.rescue.VolumeRescue;
 import io.setkeeper.operations.storage.resize.PvcDeletion;
 import io.setkeeper.operations.storage.resize.VoteHold;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -31,6 +36,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
@@ -47,6 +53,7 @@ class SpreadProcedureTest {
 
   @AutoClose private final ProcedureFixture fixture = new ProcedureFixture();
   private final CrowdedSet set = new CrowdedSet(fixture);
+  @TempDir private Path directory = Path.of("");
   private boolean isAutomatic;
 
   @Test
@@ -314,15 +321,20 @@ class SpreadProcedureTest {
   }
 
   @Test
+  void aMoveSavesRollbackFilesOrChangesNothing() {
+    RolledBackPod.report(set.set.pod(2), directory);
+    assertThat(obstacle().code()).isEqualTo(RescueReason.NOT_SAVED);
+    assertThat(set.created).isEmpty();
+
+    RolledBackPod.run(set.set.pod(2), "mongo", directory);
+    assertThat(run()).endsWith(DONE).asString().contains("SAVED{");
+    assertThat(RolledBackPod.saved(directory, "db-2")).hasContent(RolledBackPod.DOCUMENT);
+  }
+
+  @Test
   void anAutomaticMoveKeepsAVolumeWithRollbackFiles() {
     automate();
-    Json.with(set.set.pod(2), "metadata", "annotations")
-        .put(
-            Annotations.ROLLBACKS,
-            """
-            {"directory": "/data/db/rollback", "rollbacks": [{"at": "2020-01-01T00:00:00Z",
-             "lastWrite": "2020-01-01T00:00:00Z", "inserts": 5, "hasFiles": true}]}
-            """);
+    RolledBackPod.run(set.set.pod(2), "mongo", directory);
 
     assertThat(run().getLast()).asString().contains("ROLLBACK_FILES");
     assertThat(deleted()).isEmpty();
@@ -346,7 +358,14 @@ class SpreadProcedureTest {
 
   private Operation operation() {
     return new Operation(
-        () -> new SpreadProcedure(set, fixture.patches(), () -> set.now, isAutomatic));
+        () ->
+            new SpreadProcedure(
+                set,
+                fixture.patches(),
+                () -> set.now,
+                isAutomatic,
+                new VolumeRescue(
+                    fixture.kube(), "shop", true, RescueOptions.savingTo(directory, false))));
   }
 
   private List<StepResult> run() {

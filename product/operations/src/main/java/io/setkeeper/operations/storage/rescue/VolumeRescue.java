@@ -1,0 +1,220 @@
+package io.setkeeper.operations.storage.rescue;
+
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.state.Mongod;
+import io.setkeeper.engine.BlockedException;
+import io.setkeeper.engine.ObservedSet;
+import io.setkeeper.engine.OperationTarget;
+import io.setkeeper.engine.StepResult;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.remote.cluster.ContainerFiles;
+import io.setkeeper.remote.cluster.Kube;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The guard of every deletion of a member's volume, for one command. A volume can have the only
+ * copy of two things: {@link RollbackFiles}, which are saved to the user's disk, and {@link
+ * UnarchivedOplog}, for whose archiving the command waits. What is known to be there, and can't be
+ * saved, keeps the volume until the user discards it. What is not known does not, so a lost disk
+ * stays replaceable.
+ *
+ * <p>An operation calls {@link #save} and {@link #unarchived} before its first change, so that it
+ * is refused with nothing half done. It calls {@link #before} for each volume, because a member can
+ * roll back, and the archive can stop, in the hours between.
+ */
+public final class VolumeRescue {
+  private final ContainerFiles containers;
+  private final RescueOptions options;
+
+  /** The subjects that were saved or given up, and reported. */
+  private final Set<String> settled = new HashSet<>();
+
+  /** By pod, the last second that it had when the wait for the archive began. */
+  private final Map<String, Long> awaited = new HashMap<>();
+
+  /**
+   * @param isLocal whether the pods are processes of this machine
+   */
+  public VolumeRescue(Kube kube, String namespace, boolean isLocal, RescueOptions options) {
+    this.containers = isLocal ? ContainerFiles.local() : ContainerFiles.in(kube, namespace);
+    this.options = options;
+  }
+
+  public static VolumeRescue of(OperationTarget target, RescueOptions options) {
+    return new VolumeRescue(
+        target.kube(), target.set().namespace(), target.runtime().isLocal(), options);
+  }
+
+  /** The objects of those of these pods that exist. */
+  public static List<JsonNode> pods(ObservedSet set, List<String> names) {
+    return set.podObjects().stream().filter(it -> names.contains(Json.name(it))).toList();
+  }
+
+  /** Whether a pod reports no rollback files. A new one can't until its mongod has answered. */
+  public static boolean hasNoFiles(ObservedSet set, String pod) {
+    return files(pods(set, List.of(pod))).isEmpty() && unknown(set, List.of(pod)).isEmpty();
+  }
+
+  /** A note for each of these pods that does not answer, and has reported no files. */
+  public static List<StepReason> unknown(ObservedSet set, List<String> names) {
+    return names.stream()
+        .filter(it -> !(set.snapshot().mongod(it) instanceof Mongod.InSet))
+        .filter(it -> files(pods(set, List.of(it))).isEmpty())
+        .map(RescueReason.NOT_KNOWN::with)
+        .toList();
+  }
+
+  private static List<RollbackFiles> files(List<JsonNode> pods) {
+    return pods.stream().flatMap(it -> RollbackFiles.of(it).stream()).toList();
+  }
+
+  /**
+   * What a rescue is going to do, or has done.
+   *
+   * @param obstacles the losses that the user has not accepted
+   */
+  public record Findings(List<StepReason> notes, List<StepReason> obstacles) {
+    public static final Findings NONE = new Findings(List.of(), List.of());
+
+    public Findings and(Findings other) {
+      return new Findings(
+          Stream.concat(notes.stream(), other.notes.stream()).toList(),
+          Stream.concat(obstacles.stream(), other.obstacles.stream()).toList());
+    }
+
+    /** Refuses the request if there is an obstacle, and names them all. */
+    public List<StepReason> notesOrRefuse() {
+      if (!obstacles.isEmpty()) {
+        throw new BlockedException(
+            new StepResult.Blocked(
+                obstacles.getFirst(), false, obstacles.subList(1, obstacles.size())));
+      }
+      return notes;
+    }
+
+    /** For volumes that stay: all findings as notes. */
+    public List<StepReason> all() {
+      return Stream.concat(notes.stream(), obstacles.stream()).toList();
+    }
+  }
+
+  private static Findings note(StepReason note) {
+    return new Findings(List.of(note), List.of());
+  }
+
+  private static Findings obstacle(StepReason obstacle) {
+    return new Findings(List.of(), List.of(obstacle));
+  }
+
+  private Findings loss(StepReason loss) {
+    return options.discardsUnsaved() ? note(RescueReason.DISCARDED.with(loss)) : obstacle(loss);
+  }
+
+  /** What {@link #save} would do, as far as the pods' status shows it. It changes nothing. */
+  public Findings plan(List<JsonNode> pods) {
+    return files(pods).stream().map(this::plan).reduce(Findings.NONE, Findings::and);
+  }
+
+  private Findings plan(RollbackFiles files) {
+    String pod = files.member().pod();
+    if (options.directory().isEmpty()) {
+      return loss(RescueReason.UNATTENDED.with(pod, files.sentence()));
+    }
+    Path copy = files.copyIn(options.directory().get());
+    if (Files.isDirectory(copy)) {
+      return note(RescueReason.SAVED.with(pod, copy, files.sentence()));
+    }
+    return files
+        .obstacle()
+        .map(why -> loss(RescueReason.NOT_SAVED.with(pod, why, files.sentence())))
+        .orElseGet(() -> note(RescueReason.WILL_SAVE.with(pod, copy, files.sentence())));
+  }
+
+  /** Saves these pods' rollback files, unless this command has already settled them. */
+  public Findings save(List<JsonNode> pods) {
+    Findings all = Findings.NONE;
+    for (RollbackFiles files : files(pods)) {
+      String subject = files.member().pod() + RollbackFiles.suffix(files.last());
+      Findings found = settled.contains(subject) ? Findings.NONE : save(files);
+      if (found.obstacles().isEmpty()) {
+        settled.add(subject);
+      }
+      all = all.and(found);
+    }
+    return all;
+  }
+
+  private Findings save(RollbackFiles files) {
+    Optional<SaveDirectory> directory =
+        options.directory().filter(it -> !Files.isDirectory(files.copyIn(it)));
+    if (directory.isEmpty()) {
+      return plan(files);
+    }
+    String pod = files.member().pod();
+    try {
+      return files
+          .download(containers, directory.get())
+          .map(why -> loss(RescueReason.NOT_SAVED.with(pod, why, files.sentence())))
+          .orElseGet(() -> plan(files));
+    } catch (IOException e) {
+      return loss(RescueReason.NOT_WRITTEN.with(pod, files.copyIn(directory.get()), e));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return obstacle(
+          RescueReason.NOT_SAVED.with(pod, "the command was interrupted", files.sentence()));
+    }
+  }
+
+  /** The entries that are lost with all these pods' volumes, because archiving has stopped. */
+  public Findings unarchived(ObservedSet set, List<String> leaving, UnarchivedOplog.Starts starts) {
+    return Optional.of(set)
+        .filter(UnarchivedOplog::hasStopped)
+        .flatMap(it -> UnarchivedOplog.of(it, leaving, starts))
+        .map(it -> loss(RescueReason.UNARCHIVED.with(it.pods(), it.archived())))
+        .orElse(Findings.NONE);
+  }
+
+  /** What is lost with the spare volumes of an in-place restore. */
+  public Findings ofSpare(List<SpareVolume> volumes) {
+    return volumes.stream()
+        .flatMap(it -> it.losses(options).stream())
+        .map(this::loss)
+        .reduce(Findings.NONE, Findings::and);
+  }
+
+  /** The step that must precede the deletion of a pod's volume; empty if it may go now. */
+  public Optional<StepResult> before(ObservedSet set, String pod, UnarchivedOplog.Starts starts) {
+    Findings found = save(pods(set, List.of(pod)));
+    List<StepReason> log = new ArrayList<>(found.notes());
+    Optional<StepReason> wait = found.obstacles().stream().findFirst();
+    Optional<UnarchivedOplog> oplog = UnarchivedOplog.of(set, List.of(pod), starts);
+    // The other members' oplogs began before the wait, even if they don't say when.
+    if (oplog.isPresent()
+        && oplog.get().archived().getEpochSecond()
+            < awaited.computeIfAbsent(pod, _ -> oplog.get().written())) {
+      RescueReason code =
+          oplog.get().hasStopped() ? RescueReason.UNARCHIVED : RescueReason.ARCHIVING;
+      StepReason why = code.with(List.of(pod), oplog.get().archived());
+      if (code == RescueReason.ARCHIVING || !options.discardsUnsaved()) {
+        wait = wait.or(() -> Optional.of(why));
+      } else if (settled.add(pod)) {
+        log.add(RescueReason.DISCARDED.with(why));
+      }
+    }
+    return log.isEmpty()
+        ? wait.map(StepResult.Waiting::new)
+        : Optional.of(new StepResult.Running(log, Duration.ZERO));
+  }
+}
