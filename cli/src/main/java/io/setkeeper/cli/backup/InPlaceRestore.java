@@ -3,6 +3,7 @@ package io.setkeeper.cli.backup;
 import io.setkeeper.cli.operation.ConfirmOption;
 import io.setkeeper.cli.option.ExitCode;
 import io.setkeeper.cli.option.KubernetesPermissions;
+import io.setkeeper.cli.option.RescueOption;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.engine.wording.Wording;
 import io.setkeeper.remote.CommandException;
@@ -16,6 +17,8 @@ import java.time.Clock;
 import java.time.ZoneId;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
@@ -36,6 +39,8 @@ final class InPlaceRestore implements RestoreMode {
           "--repository-in-cluster",
           "--backup-image",
           "--any-node",
+          RescueOption.SAVE_TO,
+          RescueOption.DISCARD,
           "--dry-run",
           "--timeout",
           "--statefulset",
@@ -63,15 +68,15 @@ final class InPlaceRestore implements RestoreMode {
           "With --in-place: deletes the volumes that are not in use. You can't undo this.")
   private boolean finish;
 
+  @Mixin private RescueOption rescue = new RescueOption();
+
   private final Clock clock = Clock.system(ZoneId.systemDefault());
 
   @Override
   public Optional<String> chosenBy() {
-    return Optional.of(inPlace ? "--in-place" : step()).filter(_ -> inPlace || back || finish);
-  }
-
-  private String step() {
-    return back ? "--back" : "--finish";
+    return Stream.of("--in-place", "--back", "--finish", RescueOption.SAVE_TO, RescueOption.DISCARD)
+        .filter(command.commandLine().getParseResult()::hasMatchedOption)
+        .findFirst();
   }
 
   @Override
@@ -97,7 +102,7 @@ final class InPlaceRestore implements RestoreMode {
 
   private InPlaceRequest request(RestoreArguments arguments) {
     if (!inPlace) {
-      throw new CommandException(step() + " needs --in-place", "Add --in-place");
+      throw new CommandException(chosenBy().orElseThrow() + " needs --in-place", "Add --in-place");
     }
     for (OptionSpec option : command.commandLine().getParseResult().matchedOptions()) {
       if (!option.inherited() && !ACCEPTED.contains(option.longestName())) {
@@ -140,6 +145,7 @@ final class InPlaceRestore implements RestoreMode {
     boolean anyNode = command.findOption("--any-node").getValue();
     InPlaceProcedure procedure =
         new InPlaceProcedure(it, source, set -> it.open(set).access(), request, anyNode, clock);
+    procedure.rescueWith(rescue.options());
     arguments.perform(
         procedure,
         InPlaceProcedure.wording(it),

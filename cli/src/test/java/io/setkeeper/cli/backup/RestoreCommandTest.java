@@ -120,6 +120,7 @@ class RestoreCommandTest {
   @ParameterizedTest
   @CsvSource({
     "--back, --back needs --in-place",
+    "--to latest --save-to lost, --save-to needs --in-place",
     "--in-place, no in-place restore to resume",
     "--in-place --back, there are no previous volumes",
     "--in-place --finish --to latest, Use only one of them",

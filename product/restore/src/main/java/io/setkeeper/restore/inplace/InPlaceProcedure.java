@@ -9,7 +9,6 @@ import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.OperationGuard;
 import io.setkeeper.engine.Plan;
 import io.setkeeper.engine.Procedure;
-import io.setkeeper.engine.RollbackFilesReason;
 import io.setkeeper.engine.SideEffects;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.engine.ToleranceNotes;
@@ -20,6 +19,8 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.operations.backup.BackupProcedure;
 import io.setkeeper.operations.inventory.UnfinishedOperation;
+import io.setkeeper.operations.storage.rescue.RescueOptions;
+import io.setkeeper.operations.storage.rescue.VolumeRescue;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.restore.common.LeakedCredentials;
@@ -63,6 +64,7 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
   private final String origin;
   private List<Diagnostic> problems = List.of();
   private List<StepReason> leftovers = List.of();
+  private RescueOptions rescueOptions = RescueOptions.UNATTENDED;
   private boolean hasBegun;
   private boolean isAborted;
   private boolean hidesTime;
@@ -108,6 +110,16 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
         Optional.empty(),
         Optional.empty(),
         false);
+  }
+
+  /** Sets where a switch saves rollback files, and what may be lost with the spare volumes. */
+  public void rescueWith(RescueOptions options) {
+    rescueOptions = options;
+  }
+
+  private VolumeRescue rescue() {
+    return new VolumeRescue(
+        deployment.kube(), deployment.namespace(), deployment.runtime().isLocal(), rescueOptions);
   }
 
   /** The messages about a deployment. */
@@ -166,7 +178,7 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
       case DISCARD -> {
         SpareVolumes spare = spare(found.orElseThrow());
         steps.add(InPlaceReason.PLAN_DISCARD.with(spare.pvcs()));
-        notes.addAll(spare.rollbackFiles());
+        notes.addAll(rescue().ofSpare(spare.recorded()).notesOrRefuse());
         notes.add(ToleranceNotes.unchanged());
       }
       case NONE -> {}
@@ -189,7 +201,7 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
       return List.of();
     }
     SpareVolumes spare = spare(found.orElseThrow());
-    List<StepReason> notes = new ArrayList<>(spare.rollbackFiles());
+    List<StepReason> notes = new ArrayList<>(rescue().ofSpare(spare.recorded()).notesOrRefuse());
     if (!spare.retained().isEmpty()) {
       notes.add(InPlaceReason.VOLUMES_STAY.with(spare.retained()));
     }
@@ -323,8 +335,8 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
       return client.perform(cleanup.get());
     }
     List<StepReason> warnings = new ArrayList<>(InPlacePlan.changedTemplates(goal(), state, seen));
-    // Only a running pod can hand them out.
-    warnings.addAll(RollbackFilesReason.of(seen.podsOf(seen.sets()).toList()));
+    // Only a running pod can hand them out. The volumes stay, so a failure stops only --finish.
+    warnings.addAll(rescue().save(seen.podsOf(seen.sets()).toList()).all());
     VolumeSwitch volumes = new VolumeSwitch(state, seen);
     boolean asks =
         hidesTime || (request instanceof InPlaceRequest.Forward forward && !forward.isConfirmed());

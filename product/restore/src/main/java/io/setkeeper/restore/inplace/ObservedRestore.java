@@ -70,6 +70,11 @@ record ObservedRestore(
     return pods.stream().filter(it -> owners.stream().anyMatch(set -> set.owns(Json.name(it))));
   }
 
+  /** The pods of the replica set to which a member's PVC belongs. */
+  List<JsonNode> podsBeside(String pvc) {
+    return podsOf(sets.stream().filter(it -> it.ownsPvc(pvc)).toList()).toList();
+  }
+
   static Optional<JsonNode> named(List<JsonNode> objects, String name) {
     return objects.stream().filter(it -> Json.name(it).equals(name)).findFirst();
   }

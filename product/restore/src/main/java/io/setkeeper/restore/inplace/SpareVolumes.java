@@ -1,23 +1,17 @@
 package io.setkeeper.restore.inplace;
 
-import io.setkeeper.core.keys.Annotations;
-import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.restore.InPlacePhase;
-import io.setkeeper.core.vitals.RolledBackWrites;
 import io.setkeeper.engine.BlockedException;
-import io.setkeeper.engine.RollbackFilesReason;
-import io.setkeeper.kubernetes.history.RollbackAnnotation;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.operations.storage.rescue.SpareVolume;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.restore.inplace.InPlaceState.Side;
 import io.setkeeper.restore.inplace.InPlaceState.Volume;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -83,23 +77,23 @@ record SpareVolumes(InPlaceState state, ObservedRestore seen) {
         .toList();
   }
 
-  /** The notes about the rollback files on those PVCs. A member's PVCs share one. */
-  List<StepReason> rollbackFiles() {
-    List<String> spare = pvcs();
-    Map<RolledBackWrites, List<String>> pvcs = new LinkedHashMap<>();
-    for (Volume volume : state.volumes()) {
-      RollbackAnnotation.parse(volume.annotations().getOrDefault(Annotations.ROLLBACKS, ""))
-          .lastWithFiles()
-          .filter(_ -> spare.contains(state.pvcOf(volume)))
-          .ifPresent(
-              it -> pvcs.computeIfAbsent(it, _ -> new ArrayList<>()).add(volume.spareClaim()));
+  /** The recorded volumes of those PVCs, until their deletion has begun. */
+  List<SpareVolume> recorded() {
+    List<SpareVolume> found = new ArrayList<>();
+    for (Volume volume :
+        state.phase() == InPlacePhase.DISCARDING ? List.<Volume>of() : state.volumes()) {
+      String claim = volume.claim();
+      for (MongoSet set : seen.sets().stream().filter(it -> it.ownsPvc(claim)).toList()) {
+        String pod = set.name() + claim.substring(claim.lastIndexOf('-'));
+        own(seen.pvcs())
+            .filter(it -> Json.name(it).equals(state.pvcOf(volume)))
+            .forEach(
+                it ->
+                    found.add(
+                        new SpareVolume(pod, volume.annotations(), it, seen.podsBeside(claim))));
+      }
     }
-    return pvcs.entrySet().stream()
-        .map(
-            it ->
-                RollbackFilesReason.ON_SPARE_VOLUME.with(
-                    it.getValue(), it.getKey().sentence("the member")))
-        .toList();
+    return found;
   }
 
   /** The next step that removes the restore. */

@@ -1,18 +1,17 @@
 package io.setkeeper.restore.inplace;
 
-import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.restore.InPlacePhase;
 import io.setkeeper.core.restore.SwitchPlan;
 import io.setkeeper.engine.BlockedException;
-import io.setkeeper.kubernetes.history.RollbackAnnotation;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
+import io.setkeeper.operations.storage.rescue.SpareVolume;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.restore.inplace.InPlaceState.Part;
 import io.setkeeper.restore.inplace.InPlaceState.Side;
@@ -305,19 +304,13 @@ record VolumeSwitch(InPlaceState state, ObservedRestore seen) {
       all.add(
           isSecond
               ? SwitchObjects.describe(Side.UNEXPECTED, state.id() + all.size(), pvc, volume)
-              : SwitchObjects.describe(state.active(), state.id(), withRollbacks(pvc), volume));
+              : SwitchObjects.describe(
+                  state.active(),
+                  state.id(),
+                  SpareVolume.recorded(pvc, seen.podsBeside(Json.name(pvc))),
+                  volume));
     }
     return state.withVolumes(all);
-  }
-
-  /** A spare volume has no pod, so the report of its rollbacks is recorded with its PVC. */
-  private JsonNode withRollbacks(JsonNode pvc) {
-    ObjectNode copy = pvc.deepCopy().asObject();
-    seen.podsOf(seen.sets())
-        .filter(pod -> new PodObject(pod).pvcs().contains(Json.name(pvc)))
-        .flatMap(pod -> RollbackAnnotation.text(RollbackAnnotation.of(pod)).stream())
-        .forEach(it -> Json.with(copy, "metadata", "annotations").put(Annotations.ROLLBACKS, it));
-    return copy;
   }
 
   private Write placeholder(String pvc) {

@@ -10,6 +10,7 @@ import io.setkeeper.engine.BlockedException;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.operations.storage.rescue.SpareVolume;
 import io.setkeeper.restore.Requests;
 import io.setkeeper.restore.common.RestoreTarget;
 import io.setkeeper.restore.inplace.InPlaceState.Side;
@@ -138,14 +139,20 @@ class VolumeSwitchTest {
             """);
 
     complete(FORWARD);
-    assertThat(new SpareVolumes(cluster.state.orElseThrow(), cluster.observe()).rollbackFiles())
+    assertThat(spareVolumesWithRollbacks())
         .singleElement()
         .asString()
-        .contains("[data-db-1-previous-" + ModelCluster.ID + "]", "5 inserts");
+        .contains("pod=db-1,", "data-db-1-previous-" + ModelCluster.ID);
 
     complete(BACK);
-    assertThat(new SpareVolumes(cluster.state.orElseThrow(), cluster.observe()).rollbackFiles())
-        .isEmpty();
+    assertThat(spareVolumesWithRollbacks()).isEmpty();
+  }
+
+  private List<SpareVolume> spareVolumesWithRollbacks() {
+    return new SpareVolumes(cluster.state.orElseThrow(), cluster.observe())
+        .recorded().stream()
+            .filter(it -> it.annotations().containsKey(Annotations.ROLLBACKS))
+            .toList();
   }
 
   @Test
