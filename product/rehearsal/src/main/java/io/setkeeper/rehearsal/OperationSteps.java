@@ -8,6 +8,7 @@ import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.rule.PvcStorageClasses;
+import io.setkeeper.operations.storage.rescue.RescueOptions;
 import io.setkeeper.operations.storage.resize.ResizeProcedure;
 import io.setkeeper.operations.storage.resize.ResizeRequest;
 import io.setkeeper.operations.upgrade.UpgradeOperation;
@@ -63,7 +64,7 @@ record OperationSteps(RunningCopy copy, OperationDriver driver) {
     return CopyWriter.during(
         copy,
         () -> {
-          run(part, ResizeProcedure.of(copy.target(part), request));
+          run(part, ResizeProcedure.of(copy.target(part), request, RescueOptions.UNATTENDED));
           return "to " + size;
         });
   }
