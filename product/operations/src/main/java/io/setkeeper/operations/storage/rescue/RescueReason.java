@@ -13,6 +13,7 @@ public enum RescueReason implements StepReason.Code {
   UNATTENDED("pod rollback"),
   ARCHIVING("pods time"),
   UNARCHIVED("pods time"),
+  UNATTENDED_OPLOG("pod time"),
   SPARE_NOT_SAVED("claim directory rollback"),
   SPARE_UNARCHIVED("claim time");
 

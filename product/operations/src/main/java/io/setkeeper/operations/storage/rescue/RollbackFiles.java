@@ -1,11 +1,10 @@
 package io.setkeeper.operations.storage.rescue;
 
-
 import io.setkeeper.core.vitals.RolledBackWrites;
 import io.setkeeper.kubernetes.Placements;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.PodObject;
-import io.setkeeper.remote.cluster.ContainerFiles;
+import io.setkeeper.remote.cluster.DirectoryDownload;
 import io.setkeeper.status.vitals.MemberRollbacks;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -71,7 +70,7 @@ record RollbackFiles(JsonNode pod, MemberRollbacks member, RolledBackWrites last
    *
    * @throws IOException if they can't be written
    */
-  Optional<String> download(ContainerFiles files, SaveDirectory directory)
+  Optional<String> download(DirectoryDownload files, SaveDirectory directory)
       throws IOException, InterruptedException {
     if (obstacle().isPresent()) {
       return obstacle();

@@ -7,13 +7,12 @@ import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.OperationTarget;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.remote.cluster.ContainerFiles;
+import io.setkeeper.remote.cluster.DirectoryDownload;
 import io.setkeeper.remote.cluster.Kube;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -35,7 +34,7 @@ import tools.jackson.databind.JsonNode;
  * roll back, and the archive can stop, in the hours between.
  */
 public final class VolumeRescue {
-  private final ContainerFiles containers;
+  private final DirectoryDownload containers;
   private final RescueOptions options;
 
   /** The subjects that were saved or given up, and reported. */
@@ -48,7 +47,7 @@ public final class VolumeRescue {
    * @param isLocal whether the pods are processes of this machine
    */
   public VolumeRescue(Kube kube, String namespace, boolean isLocal, RescueOptions options) {
-    this.containers = isLocal ? ContainerFiles.local() : ContainerFiles.in(kube, namespace);
+    this.containers = isLocal ? DirectoryDownload.local() : DirectoryDownload.in(kube, namespace);
     this.options = options;
   }
 
@@ -182,8 +181,14 @@ public final class VolumeRescue {
     return Optional.of(set)
         .filter(UnarchivedOplog::hasStopped)
         .flatMap(it -> UnarchivedOplog.of(it, leaving, starts))
-        .map(it -> loss(RescueReason.UNARCHIVED.with(it.pods(), it.archived())))
+        .map(it -> loss(stopped(it)))
         .orElse(Findings.NONE);
+  }
+
+  private StepReason stopped(UnarchivedOplog oplog) {
+    return options.directory().isPresent()
+        ? RescueReason.UNARCHIVED.with(oplog.pods(), oplog.archived())
+        : RescueReason.UNATTENDED_OPLOG.with(oplog.pods().getFirst(), oplog.archived());
   }
 
   /** What is lost with the spare volumes of an in-place restore. */
@@ -196,25 +201,23 @@ public final class VolumeRescue {
 
   /** The step that must precede the deletion of a pod's volume; empty if it may go now. */
   public Optional<StepResult> before(ObservedSet set, String pod, UnarchivedOplog.Starts starts) {
-    Findings found = save(pods(set, List.of(pod)));
-    List<StepReason> log = new ArrayList<>(found.notes());
-    Optional<StepReason> wait = found.obstacles().stream().findFirst();
-    Optional<UnarchivedOplog> oplog = UnarchivedOplog.of(set, List.of(pod), starts);
+    Findings found = save(pods(set, List.of(pod))).and(awaitArchive(set, pod, starts));
+    return found.notes().isEmpty()
+        ? found.obstacles().stream().findFirst().map(StepResult.Waiting::new)
+        : Optional.of(new StepResult.Running(found.notes(), Duration.ZERO));
+  }
+
+  private Findings awaitArchive(ObservedSet set, String pod, UnarchivedOplog.Starts starts) {
+    UnarchivedOplog oplog = UnarchivedOplog.of(set, List.of(pod), starts).orElse(null);
     // The other members' oplogs began before the wait, even if they don't say when.
-    if (oplog.isPresent()
-        && oplog.get().archived().getEpochSecond()
-            < awaited.computeIfAbsent(pod, _ -> oplog.get().written())) {
-      RescueReason code =
-          oplog.get().hasStopped() ? RescueReason.UNARCHIVED : RescueReason.ARCHIVING;
-      StepReason why = code.with(List.of(pod), oplog.get().archived());
-      if (code == RescueReason.ARCHIVING || !options.discardsUnsaved()) {
-        wait = wait.or(() -> Optional.of(why));
-      } else if (settled.add(pod)) {
-        log.add(RescueReason.DISCARDED.with(why));
-      }
+    if (oplog == null
+        || oplog.archived().getEpochSecond()
+            >= awaited.computeIfAbsent(pod, _ -> oplog.written())) {
+      return Findings.NONE;
     }
-    return log.isEmpty()
-        ? wait.map(StepResult.Waiting::new)
-        : Optional.of(new StepResult.Running(log, Duration.ZERO));
+    if (!oplog.hasStopped()) {
+      return obstacle(RescueReason.ARCHIVING.with(oplog.pods(), oplog.archived()));
+    }
+    return options.discardsUnsaved() && !settled.add(pod) ? Findings.NONE : loss(stopped(oplog));
   }
 }

@@ -21,7 +21,7 @@ import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.EarlierSet;
 import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.operations.storage.resize.Scaling;
-import io.setkeeper.remote.cluster.ContainerFiles;
+import io.setkeeper.remote.cluster.DirectoryDownload;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.status.BackupStatus;
 import io.setkeeper.status.problem.StatusCode;
@@ -130,8 +130,8 @@ class VolumeRescueTest {
   @Test
   void aTruncatedDownloadIsNoCopy() throws Exception {
     RolledBackPod.run(pod, "mongo", volume);
-    ContainerFiles.Exec local = ContainerFiles.local().exec();
-    ContainerFiles.Exec losingOutput =
+    DirectoryDownload.Exec local = DirectoryDownload.local().exec();
+    DirectoryDownload.Exec losingOutput =
         (at, container, timeout, out, command) ->
             command[0].equals("cat")
                 ? Optional.empty()
@@ -140,7 +140,7 @@ class VolumeRescueTest {
     assertThat(
             RollbackFiles.of(pod)
                 .orElseThrow()
-                .download(new ContainerFiles(losingOutput), new SaveDirectory(directory)))
+                .download(new DirectoryDownload(losingOutput), new SaveDirectory(directory)))
         .hasValueSatisfying(it -> assertThat(it).contains("incomplete"));
   }
 
@@ -254,6 +254,19 @@ class VolumeRescueTest {
     VolumeRescue discarding = rescue(true);
     assertThat(discarding.before(seen, "db-2", starts())).asString().contains("DISCARDED");
     assertThat(discarding.before(seen, "db-2", starts())).isEmpty();
+  }
+
+  @Test
+  void maintenanceLeavesThatDecisionToAPerson() {
+    VolumeRescue unattended =
+        new VolumeRescue(fixture.kube(), "shop", true, RescueOptions.UNATTENDED);
+
+    assertThat(
+            codes(
+                unattended
+                    .unarchived(archivedUntil(500, true), List.of("db-2"), starts())
+                    .obstacles()))
+        .containsExactly(RescueReason.UNATTENDED_OPLOG);
   }
 
   @Test

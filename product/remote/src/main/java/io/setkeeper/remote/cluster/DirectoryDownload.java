@@ -19,7 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The download of a subdirectory of mongod's data directory from a container, with its shell. */
-public record ContainerFiles(Exec exec) {
+public record DirectoryDownload(Exec exec) {
   /**
    * Prints each file's size and path. Some images of MongoDB have neither tar nor find. A missing
    * directory counts as empty only beside the data files, where somebody has deleted it.
@@ -49,15 +49,15 @@ public record ContainerFiles(Exec exec) {
         throws InterruptedException;
   }
 
-  public static ContainerFiles in(Kube kube, String namespace) {
-    return new ContainerFiles(
+  public static DirectoryDownload in(Kube kube, String namespace) {
+    return new DirectoryDownload(
         (pod, container, timeout, out, command) ->
             kube.exec(Ref.to(Kind.POD, namespace, pod), container, timeout, out, command));
   }
 
   /** A sandbox's containers are processes of this machine, and name its paths. */
-  public static ContainerFiles local() {
-    return new ContainerFiles(
+  public static DirectoryDownload local() {
+    return new DirectoryDownload(
         (_, _, timeout, out, command) -> {
           try {
             int code =
