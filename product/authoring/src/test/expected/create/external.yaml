@@ -382,6 +382,7 @@ spec:
         spec:
           serviceAccountName: db-maintain
           restartPolicy: Never
+          terminationGracePeriodSeconds: 0
           imagePullSecrets:
           - name: extra
           containers:

@@ -251,6 +251,7 @@ spec:
         spec:
           serviceAccountName: db-maintain
           restartPolicy: Never
+          terminationGracePeriodSeconds: 0
           containers:
           - name: maintain
             image: setkeeper/keeper:1
@@ -373,6 +374,7 @@ spec:
             karpenter.sh/do-not-disrupt: "true"
         spec:
           restartPolicy: Never
+          terminationGracePeriodSeconds: 0
           automountServiceAccountToken: false
           securityContext:
             fsGroup: 999

@@ -95,6 +95,7 @@ spec:
         spec:
           serviceAccountName: db-maintain
           restartPolicy: Never
+          terminationGracePeriodSeconds: 0
           containers:
           - name: maintain
             image: setkeeper/keeper:1
@@ -154,6 +155,7 @@ spec:
             karpenter.sh/do-not-disrupt: "true"
         spec:
           restartPolicy: Never
+          terminationGracePeriodSeconds: 0
           automountServiceAccountToken: false
           securityContext:
             fsGroupChangePolicy: OnRootMismatch

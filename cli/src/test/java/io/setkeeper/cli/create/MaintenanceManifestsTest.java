@@ -235,6 +235,7 @@ class MaintenanceManifestsTest {
   void anOlderCronJobGetsATimeToLiveAndMayKeepItsOwnPlacement() throws IOException {
     run("create shop --cert-manager -o").succeeded();
     edit("maintenance.yaml", " +ttlSecondsAfterFinished.*\n", "");
+    edit("maintenance.yaml", " +terminationGracePeriodSeconds.*\n", "");
     edit("maintenance.yaml", "( +)restartPolicy", "$1nodeSelector: {pool: jobs}\n$0");
     edit(
         "maintenance.yaml",
@@ -244,6 +245,6 @@ class MaintenanceManifestsTest {
     run("modernize --in-place").succeeded();
 
     assertThat(object("CronJob", "shop-maintain").toString())
-        .contains("ttlSecondsAfterFinished", "pool");
+        .contains("ttlSecondsAfterFinished", "\"terminationGracePeriodSeconds\":0", "pool");
   }
 }

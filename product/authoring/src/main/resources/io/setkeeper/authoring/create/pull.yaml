@@ -40,6 +40,8 @@ spec:
             karpenter.sh/do-not-disrupt: "true"
         spec:
           restartPolicy: Never
+          # A pod on a dead node would never terminate, and no further run would start.
+          terminationGracePeriodSeconds: 0
           automountServiceAccountToken: false
           enableServiceLinks: false
           securityContext:

@@ -21,8 +21,9 @@ import org.slf4j.LoggerFactory;
  * The watch for the results of a {@link RestoreTestJob}. It adds them to the catalog, and reports a
  * test that makes no progress as one that has failed.
  *
- * <p>A test may take many hours, so a running pod counts as progress. A short run does not, because
- * it may look at another repository. Neither does a run after two pods have failed.
+ * <p>A test may take many hours, so a pod that is ready and not terminating counts as progress. A
+ * short run does not, because it may look at another repository. Neither does a run after two pods
+ * have failed.
  */
 final class RestoreTestWatch {
   /** Six runs of the CronJob. A pod may have to wait for a new node, its image and its volume. */

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
@@ -42,14 +43,34 @@ final class PullDirectory implements AutoCloseable {
   }
 
   /**
-   * Records that a pod works here, and returns the earlier pods that did not finish. They no longer
-   * have the directory, so they and their restic have stopped.
+   * Records that a pod works here, and returns the earlier pods that did not finish, and are known
+   * to have stopped with their restic.
+   *
+   * <p>That they no longer have the directory shows it only under the same kernel. Kubernetes takes
+   * the volume from a node that is cut off, where a pod may run on. Its lock in the repository
+   * stays until restic finds that nobody refreshes it.
+   *
+   * @param boot differs for each node, and for each of its starts
    */
-  List<String> begin(String pod) throws IOException {
+  List<String> begin(String pod, String boot) throws IOException {
     Path file = path.resolve("pods");
     List<String> earlier = Files.exists(file) ? Files.readAllLines(file) : List.of();
-    Files.write(file, Stream.concat(Stream.of(pod), earlier.stream()).limit(100).toList());
-    return earlier;
+    Files.write(
+        file, Stream.concat(Stream.of(pod + " " + boot), earlier.stream()).limit(100).toList());
+    return earlier.stream()
+        .map(it -> it.split(" ", 2))
+        .filter(it -> it.length == 1 || it[1].equals(boot))
+        .map(it -> it[0])
+        .toList();
+  }
+
+  /** The boot ID of this node. Without one, no other pod has the same. */
+  static String boot() {
+    try {
+      return Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip();
+    } catch (IOException unreadable) {
+      return UUID.randomUUID().toString();
+    }
   }
 
   /** Records that no earlier pod has left a lock. */

@@ -76,7 +76,10 @@ public record PullJob(
     }
     try (PullDirectory work = taken.get()) {
       // On a machine, restic itself recognizes the lock of a process that is gone.
-      List<String> stopped = Installation.isInContainer() ? work.begin(variables.pod()) : List.of();
+      List<String> stopped =
+          Installation.isInContainer()
+              ? work.begin(variables.pod(), PullDirectory.boot())
+              : List.of();
       IsolatedRepository isolated = new IsolatedRepository(settings, clock);
       String address = settings.isolated().address();
       isolated.open(settings.acknowledges() || !work.knows(address), stopped);

@@ -8,6 +8,7 @@ import io.setkeeper.kubernetes.ApiRequests;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.ApiException;
+import io.setkeeper.manifests.model.PodObject;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -44,11 +45,14 @@ public final class RestoreTestPods {
   }
 
   static RestoreTestPod of(List<? extends JsonNode> pods) {
-    Optional<JsonNode> running = newest(pods, "Running");
+    // A pod on a failed node keeps its last phase.
+    Optional<JsonNode> running =
+        newest(pods.stream().filter(it -> isWorking(new PodObject(it))).toList(), "Running");
     Optional<JsonNode> failed = newest(pods, "Failed");
     String state =
         running
             .map(it -> "pod/%s is running".formatted(Json.name(it)))
+            .or(() -> newest(pods, "Running").map(it -> stuck(new PodObject(it))))
             .or(() -> newest(pods, "Pending").map(it -> SnapshotStatus.started(it).detail()))
             .or(() -> failed.map(it -> SnapshotStatus.finished(it).detail()))
             .orElse(RestoreTestPod.NONE.state());
@@ -56,6 +60,16 @@ public final class RestoreTestPods {
         running.map(Json::name).orElse(""),
         failed.map(Json::name).orElse(""),
         state.substring(0, Math.min(state.length(), LONGEST_STATE)));
+  }
+
+  private static boolean isWorking(PodObject pod) {
+    return pod.isReady() && !pod.isTerminating();
+  }
+
+  private static String stuck(PodObject pod) {
+    return "pod/%s is %s on node %s"
+        .formatted(
+            pod.name(), pod.isTerminating() ? "terminating" : "not ready", pod.node().orElse("?"));
   }
 
   private static Optional<JsonNode> newest(List<? extends JsonNode> pods, String phase) {

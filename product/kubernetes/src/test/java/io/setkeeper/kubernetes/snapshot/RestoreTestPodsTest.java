@@ -9,6 +9,10 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 class RestoreTestPodsTest {
+  private static final String RUNNING =
+      """
+      "phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]
+      """;
   private static final JsonNode KILLED =
       pod(
           "first",
@@ -42,8 +46,22 @@ class RestoreTestPodsTest {
   @Test
   void aFailedPodIsNamedUntilAnotherRuns() {
     assertThat(RestoreTestPods.of(List.of(KILLED)).state()).contains("pod/first", "OOMKilled");
-    assertThat(RestoreTestPods.of(List.of(KILLED, pod("second", "\"phase\": \"Running\""))))
+    assertThat(RestoreTestPods.of(List.of(KILLED, pod("second", RUNNING))))
         .isEqualTo(new RestoreTestPod("second", "first", "pod/second is running"));
+  }
+
+  @Test
+  void aPodThatIsNotReadyOrIsTerminatingDoesNotRun() {
+    JsonNode unready = pod("first", RUNNING.replace("True", "False"));
+    unready.withObject("/spec").put("nodeName", "a");
+    JsonNode evicted = pod("first", RUNNING);
+    evicted.withObject("/spec").put("nodeName", "a");
+    evicted.withObject("/metadata").put("deletionTimestamp", "2026-12-17T14:03:07Z");
+
+    assertThat(RestoreTestPods.of(List.of(unready)))
+        .isEqualTo(new RestoreTestPod("", "", "pod/first is not ready on node a"));
+    assertThat(RestoreTestPods.of(List.of(evicted)))
+        .isEqualTo(new RestoreTestPod("", "", "pod/first is terminating on node a"));
   }
 
   @Test

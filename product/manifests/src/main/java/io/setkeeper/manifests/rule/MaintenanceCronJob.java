@@ -46,6 +46,18 @@ public final class MaintenanceCronJob {
   /** With {@code "true"} in this annotation, a CronJob does not follow the members' placement. */
   public static final String OWN_PLACEMENT = Annotations.MAINTAIN_PREFIX + "own-placement";
 
+  /**
+   * The grace period of every CronJob's pods, which is zero. A Job does not finish while its pod is
+   * terminating, and only the pod's kubelet ends a grace period. So a pod on a dead node would hold
+   * up its CronJob and its volume for good. Without a grace period, the eviction deletes it at
+   * once.
+   *
+   * <p>If the node is only cut off, the pod may still run beside the next one. That of the
+   * maintenance acts only through the API server, which rejects the token of a deleted pod. That of
+   * a restore test only adds a result to the repository. A pull keeps restic's lock.
+   */
+  static final String GRACE = "terminationGracePeriodSeconds";
+
   private static final String SUFFIX = "-maintain";
   private static final int LONGEST_NAME = 52;
 
@@ -174,7 +186,10 @@ public final class MaintenanceCronJob {
 
   private static ObjectNode podFields(DeclaredSet set, Bundle bundle) {
     return placed(
-        Json.object().put("serviceAccountName", name(set)).put("restartPolicy", "Never"),
+        Json.object()
+            .put("serviceAccountName", name(set))
+            .put("restartPolicy", "Never")
+            .put(GRACE, 0),
         set,
         bundle);
   }

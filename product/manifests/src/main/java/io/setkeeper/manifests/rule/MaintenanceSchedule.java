@@ -45,7 +45,8 @@ final class MaintenanceSchedule implements Rule.OfSet {
                 "renews certificates, grows volumes and rebuilds members, as far as the StatefulSet's annotations allow;"
                     + " to change the policy or the schedule, run setkeeper modernize --in-place"),
             MaintenanceCronJob.find("CronJob", name, set, bundle).stream()
-                .flatMap(it -> Stream.concat(updates(it, options), expiry(it))),
+                .flatMap(it -> Stream.of(updates(it, options), expiry(it), grace(it)))
+                .flatMap(steps -> steps),
             MaintenanceCronJob.placementUpdate(set, bundle).stream())
         .flatMap(steps -> steps);
   }
@@ -71,6 +72,19 @@ final class MaintenanceSchedule implements Rule.OfSet {
                 new Edit.Put(MaintenanceCronJob.JOB, entry, Optional.of(PodPaths.TEMPLATE_KEY)),
                 entry,
                 "a failed Job keeps alerts such as KubeJobFailed firing until it is deleted"));
+  }
+
+  private static Stream<Step> grace(Item cronJob) {
+    JsonNode pod = cronJob.tree().at(MaintenanceCronJob.POD);
+    String entry = MaintenanceCronJob.GRACE + ": 0";
+    return !pod.isObject() || pod.has(MaintenanceCronJob.GRACE)
+        ? Stream.empty()
+        : Stream.of(
+            Step.of(
+                cronJob,
+                new Edit.Put(MaintenanceCronJob.POD, entry, Optional.of("containers")),
+                entry,
+                "a pod on a dead node would never terminate, and no further run would start"));
   }
 
   private static Stream<Step> replace(

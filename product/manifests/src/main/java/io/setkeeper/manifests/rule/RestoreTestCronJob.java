@@ -36,6 +36,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.core.JsonPointer;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.IntNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -262,7 +263,9 @@ public final class RestoreTestCronJob {
           .filter(it -> it.name().equals(container.name()) && it.tree().has("resources"))
           .forEach(it -> container.tree().asObject().set("resources", it.tree().get("resources")));
     }
-    spec.put("restartPolicy", "Never").put(ServiceAccountToken.AUTOMOUNT, false);
+    spec.put("restartPolicy", "Never");
+    spec.putIfAbsent(MaintenanceCronJob.GRACE, IntNode.valueOf(0));
+    spec.put(ServiceAccountToken.AUTOMOUNT, false);
     spec.setAll(set.pod().deepCopy().asObject().retain(INHERITED));
     if (isPlaced) {
       var _ = MaintenanceCronJob.placed(spec, set, bundle);

@@ -180,6 +180,7 @@ spec:
             karpenter.sh/do-not-disrupt: "true"
         spec:
           restartPolicy: Never
+          terminationGracePeriodSeconds: 0
           automountServiceAccountToken: false
           serviceAccountName: mongo-setkeeper
           containers:
