@@ -193,6 +193,9 @@ public final class FakeShardedCluster implements AutoCloseable {
       case "find", "aggregate" ->
           "{cursor: {id: 0, firstBatch: %s}}".formatted(documents(argument, command));
       case "listDatabases" -> "{databases: []}";
+      case "usersInfo" ->
+          "{users: [{user: '%s', db: 'admin', roles: [{role: 'root', db: 'admin'}]}]}"
+              .formatted(argument);
       case "getShardMap" -> "{map: {config: 'db-config/db-config-0:27017'}}";
       case "balancerStatus" -> isBalancing ? "{mode: 'full'}" : "{mode: 'off'}";
       default -> {

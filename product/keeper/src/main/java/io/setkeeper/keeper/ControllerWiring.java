@@ -1,6 +1,7 @@
 package io.setkeeper.keeper;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.decision.Policy;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.loop.Reconciliation;
@@ -44,6 +45,7 @@ import io.setkeeper.kubernetes.SetScope;
 import io.setkeeper.kubernetes.StateWriter;
 import io.setkeeper.kubernetes.history.RollbackAnnotation;
 import io.setkeeper.mongodb.Mongods;
+import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.mongodb.connection.Timeouts;
 import io.setkeeper.mongodb.settings.UnusableSettings;
 import java.time.Duration;
@@ -51,7 +53,10 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * The wiring of the control loop of one replica set. It creates the loop's parts and runs it.
@@ -135,7 +140,7 @@ record ControllerWiring(
       listeners.addAll(forTls(shared, foreignMembers));
       listeners.addAll(forMonitoring(shared));
       listeners.addAll(forTermination(podTermination, hook, termination, exit));
-      listeners.add(forFirstUser(shared));
+      listeners.addAll(forSidecarUser(shared, users, routers));
       listeners.addAll(forBackups(shared, foreignMembers));
       listeners.addAll(forHistory(shared, history, observer));
       listeners.add(forRollbacks(shared, observer));
@@ -358,12 +363,42 @@ record ControllerWiring(
     return List.of(podTermination, hook, termination);
   }
 
-  private Listener forFirstUser(Shared shared) {
+  /** Without the key file, a sidecar that has lost its user can change nothing. */
+  private List<Listener> forSidecarUser(Shared shared, UserWorker users, RouterUsers routers) {
     Mongods mongods = shared.mongods();
+    Optional<Credentials> user = settings.access().credentials().filter(Credentials::canBeCreated);
+    if (user.isEmpty() || settings.access().keyFile().isEmpty()) {
+      return List.of(userCreation(mongods, () -> false));
+    }
+    SidecarUserRepair repair =
+        new SidecarUserRepair(
+            () -> mongods.sidecarUser(settings.ownMongod(), user.get()),
+            users::refresh,
+            () -> {
+              if (mongods.lacksUser(settings.ownMongod())) {
+                mongods.retryUser();
+              }
+              routers.userChanged();
+            },
+            shared.setEvents()::record,
+            clock);
+    shutdown.onHalt(repair.start(shutdown::checkpoint)::interrupt);
+    return List.of(userCreation(mongods, repair::isOutdated), repair);
+  }
+
+  /**
+   * @param isOutdated whether the user has got another password than the sidecar's
+   */
+  private Listener userCreation(Mongods mongods, BooleanSupplier isOutdated) {
+    Function<Supplier<Outcome>, Outcome> unlessOutdated =
+        create -> isOutdated.getAsBoolean() ? UserCreation.OUTDATED : create.get();
     return new UserCreation(
         () -> mongods.lacksUser(settings.ownMongod()),
-        () -> mongods.ensureUser(settings.ownMongod()),
-        primary -> Optional.of(primary).filter(mongods::lacksUser).map(mongods::addUser),
+        () -> unlessOutdated.apply(() -> mongods.ensureUser(settings.ownMongod())),
+        primary ->
+            Optional.of(primary)
+                .filter(mongods::lacksUser)
+                .map(it -> unlessOutdated.apply(() -> mongods.addUser(it))),
         text ->
             podEvents.record(
                 new EventRecorder.Note(

@@ -93,6 +93,7 @@ final class SidecarReportAccess implements MemberReporter.Access {
               own.credentials().stream(),
               own.keyFile().map(KeyFile::readCredentials).orElse(List.of()).stream())
           .filter(it -> digests.stream().anyMatch(digest -> matches(digest, it)))
+          .filter(it -> !mongods.sidecarUser(settings.ownMongod(), it).lacksRole())
           .anyMatch(it -> mongods.accepts(settings.ownMongod(), it));
     } catch (IllegalArgumentException unreadableKeyFile) {
       return false;

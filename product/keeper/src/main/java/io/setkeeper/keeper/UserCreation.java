@@ -27,6 +27,12 @@ import org.slf4j.LoggerFactory;
 final class UserCreation implements ControlLoop.Listener {
   private static final Logger log = LoggerFactory.getLogger(UserCreation.class);
 
+  /** The outcome in place of a creation that would bring back a former password. */
+  static final Outcome OUTDATED =
+      new Outcome.Refused(
+          "its user has another password, so the key file is used instead: check MONGODB_USERNAME and MONGODB_PASSWORD",
+          Outcome.Refused.Subject.CREDENTIALS);
+
   private final BooleanSupplier lacksUser;
   private final Supplier<Outcome> create;
   private final Function<HostPort, Optional<Outcome>> addToSource;

@@ -384,19 +384,29 @@ public final class Mongods implements AutoCloseable {
   private Outcome createUser(Function<Credentials, Outcome> create) {
     Optional<Outcome> outcome = credentials.map(create);
     if (outcome.filter(o -> o instanceof Outcome.Done).isPresent()) {
-      connections.values().forEach(Connection::userIsCreated);
+      retryUser();
     }
     return outcome.orElseGet(
         () -> new Outcome.Refused("there is no user to create: MONGODB_USERNAME is not set"));
   }
 
   /**
-   * Gives a user another password, on the writable primary.
+   * Gives the sidecars' user another password, on the writable primary. A missing one is created.
    *
    * @param next the user with the new password
    */
   public Outcome changePassword(HostPort address, Credentials next) {
-    return Users.changePassword(connection(address), next);
+    return sidecarUser(address, next).rotate(Instant.now());
+  }
+
+  /** The commands about the sidecars' user. */
+  public SidecarUserCommands sidecarUser(HostPort address, Credentials user) {
+    return new SidecarUserCommands(connection(address), user);
+  }
+
+  /** Makes the connections that use the key file try the user again. */
+  public void retryUser() {
+    connections.values().forEach(Connection::userIsCreated);
   }
 
   /**

@@ -137,7 +137,7 @@ final class ReplSetCommands {
       return unreadable(e);
     }
     try {
-      var _ = mongod.executeAsMember(command);
+      var _ = mongod.execute("admin", command);
       return new Outcome.Done();
     } catch (MongoException e) {
       return Failures.outcome(e);

@@ -11,6 +11,7 @@ import io.setkeeper.mongodb.connection.Failures;
 import io.setkeeper.mongodb.connection.Replies;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,6 +43,7 @@ public final class StoredUsers {
   private final PasswordCheck passwords;
   private final Map<Principal, BsonDocument> documents = new LinkedHashMap<>();
   private final Set<Principal> existingRoles = new HashSet<>();
+  private final Map<Principal, String> unmarked = new HashMap<>();
   private boolean hasUsers;
 
   private StoredUsers(Commands mongod, PasswordCheck passwords) {
@@ -112,7 +114,45 @@ public final class StoredUsers {
   }
 
   public List<UsersView.Stored> all() {
-    return documents.values().stream().map(UserDocuments::stored).toList();
+    return documents.values().stream().map(this::stored).toList();
+  }
+
+  /**
+   * Takes a principal without a mark for the sidecar's, if the Secret that declares it had it
+   * before. {@code mongorestore --drop} replaces a principal with the dump's one of the same name.
+   *
+   * <p>A user with the same id was not replaced: a person has removed its mark, to take it over.
+   *
+   * @param before the result of this method in the previous reading
+   * @return the principals as they last were with a mark
+   */
+  public List<UsersView.Stored> reclaim(List<Declaration> declared, List<UsersView.Stored> before) {
+    List<UsersView.Stored> marked = new ArrayList<>(all());
+    marked.removeIf(it -> it.secret().isEmpty());
+    for (UsersView.Stored was : before) {
+      Principal principal = was.principal();
+      String secret = was.secret().orElseThrow();
+      boolean isReplaced =
+          Optional.ofNullable(documents.get(principal))
+              .map(UserDocuments::stored)
+              .filter(it -> it.secret().isEmpty() && !it.id().equals(was.id()))
+              .isPresent();
+      if (isReplaced
+          && declared.stream()
+              .anyMatch(it -> it.principal().equals(principal) && it.secret().equals(secret))) {
+        unmarked.put(principal, secret);
+        marked.add(was);
+      }
+    }
+    return marked;
+  }
+
+  private UsersView.Stored stored(BsonDocument document) {
+    UsersView.Stored it = UserDocuments.stored(document);
+    return new UsersView.Stored(
+        it.principal(),
+        it.id(),
+        it.secret().or(() -> Optional.ofNullable(unmarked.get(it.principal()))));
   }
 
   /**
@@ -149,8 +189,11 @@ public final class StoredUsers {
   public List<String> differences(Declaration wanted) {
     BsonDocument stored = documents.get(wanted.principal());
     List<String> keys = new ArrayList<>();
-    if (stored == null || UserDocuments.stored(stored).secret().isEmpty()) {
+    if (stored == null || stored(stored).secret().isEmpty()) {
       return keys;
+    }
+    if (unmarked.containsKey(wanted.principal())) {
+      keys.add("owner");
     }
     if (wanted instanceof Declaration.User user
         && !passwords.matches(user, stored.getDocument("credentials", new BsonDocument()))) {

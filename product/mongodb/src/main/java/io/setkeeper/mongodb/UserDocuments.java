@@ -123,7 +123,9 @@ final class UserDocuments {
       case Declaration.Role role -> {
         String id =
             stored
-                .map(it -> stored(it).id())
+                .map(UserDocuments::stored)
+                .filter(it -> it.secret().isPresent())
+                .map(UsersView.Stored::id)
                 .orElseGet(() -> UUID.randomUUID().toString().substring(0, ID_LENGTH));
         String collection = String.join("/", MARK, role.principal().name(), role.secret(), id);
         Privilege mark =

@@ -24,10 +24,9 @@ import org.bson.BsonInt64;
 import org.bson.BsonString;
 
 /**
- * The creation of the sidecar's own user, and the change of its password. Authentication needs a
- * user, and a user needs a primary. The sidecar creates the primary under MongoDB's localhost
- * exception, or with the set's key file. The exception ends with the first user. The key file would
- * allow more, but if the set already has users, only people may add another one.
+ * The creation of the sidecar's own user. Authentication needs a user, and a user needs a primary.
+ * The sidecar creates the primary under MongoDB's localhost exception, or with the set's key file.
+ * The exception ends with the first user. From then on, {@link SidecarUserCommands} has the user.
  */
 final class Users {
   private static final long MAJORITY_MILLIS = 5000;
@@ -95,31 +94,6 @@ final class Users {
                 : Failures.outcome(e));
   }
 
-  /**
-   * Gives a user another password. Open connections stay logged in.
-   *
-   * <p>mongod answers {@code ok} also if too few members have the change in time. Then a new
-   * primary may not know it, so the outcome is unknown.
-   */
-  static Outcome changePassword(Commands mongod, Credentials next) {
-    BsonDocument command =
-        new BsonDocument("updateUser", new BsonString(next.user()))
-            .append("pwd", new BsonString(next.password()))
-            .append("writeConcern", majority());
-    try {
-      BsonDocument reply = mongod.execute(next.authSource(), command);
-      return Replies.document(reply, "writeConcernError")
-          .<Outcome>map(
-              error ->
-                  new Outcome.Unknown(
-                      "most members have not confirmed the change yet: "
-                          + error.getString("errmsg", new BsonString("no reason")).getValue()))
-          .orElseGet(Outcome.Done::new);
-    } catch (MongoException e) {
-      return Failures.outcome(e);
-    }
-  }
-
   /** Declared users do not count: a sidecar has made them before the set had authentication. */
   static boolean hasUsers(Commands mongod) {
     BsonDocument all = new BsonDocument("forAllDBs", BsonBoolean.TRUE);
@@ -138,7 +112,7 @@ final class Users {
         .append("writeConcern", majority());
   }
 
-  private static BsonDocument majority() {
+  static BsonDocument majority() {
     return new BsonDocument("w", new BsonString("majority"))
         .append("wtimeout", new BsonInt64(MAJORITY_MILLIS));
   }

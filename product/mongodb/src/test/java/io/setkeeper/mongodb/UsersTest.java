@@ -4,12 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.mongodb.connection.Credentials;
+import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
 class UsersTest {
   private static Outcome change(String reply) {
-    return Users.changePassword(
-        new Script().reply("updateUser", reply), Credentials.of("keeper", "new"));
+    Script mongod =
+        new Script()
+            .reply("usersInfo", "{users: [{roles: [{role: 'root', db: 'admin'}]}], ok: 1}")
+            .reply("updateUser", reply);
+    return new SidecarUserCommands(mongod, Credentials.of("keeper", "new")).rotate(Instant.EPOCH);
   }
 
   @Test

@@ -123,7 +123,9 @@ public record ClusterStatus(
 
   /** Why it is not healthy, in a few words each. */
   public List<String> issues() {
-    return Stream.concat(setIssues(), routing.issues().stream()).toList();
+    return Stream.of(setIssues(), routing.issues().stream(), Problems.impairments(diagnosis))
+        .flatMap(it -> it)
+        .toList();
   }
 
   /** The sets that are not healthy, with the reason. */

@@ -154,12 +154,15 @@ public final class ClusterStatusReader implements DeploymentReader {
     List<MongoSet> parts = status.cluster().parts().stream().map(ShardedCluster.Part::set).toList();
     List<Diagnostic> found = new ArrayList<>(diagnosis.read(parts, targets, status.at()));
     stalledRouters(status).ifPresent(found::add);
-    return status.with(Parallel.map(status.sets(), this::withVitals), found);
+    return status.with(Parallel.map(status.sets(), it -> diagnosed(it, found)), found);
   }
 
-  private ClusterSet withVitals(ClusterSet part) {
+  private ClusterSet diagnosed(ClusterSet part, List<Diagnostic> found) {
     SetVitals vitals = reader(part.set()).vitals(diagnosis.certificate());
-    return new ClusterSet(part.set(), part.role(), part.state().with(vitals));
+    return new ClusterSet(
+        part.set(),
+        part.role(),
+        part.state().with(vitals).with(part.status().doubtingUsers(found)));
   }
 
   private Optional<Diagnostic> stalledRouters(ClusterStatus status) {

@@ -7,6 +7,7 @@ import io.setkeeper.core.state.MemberState;
 import io.setkeeper.core.users.UserStatus;
 import io.setkeeper.kubernetes.exit.ExitReason;
 import io.setkeeper.status.migration.MigrationStatus;
+import io.setkeeper.status.problem.Problems;
 import io.setkeeper.status.problem.StatusCode;
 import io.setkeeper.status.risk.Risks;
 import io.setkeeper.status.risk.VersionRisk;
@@ -122,6 +123,19 @@ public record SetStatus(
         Optional.empty());
   }
 
+  /** The users after a diagnosis. What has removed the sidecar's user may have removed them too. */
+  SetStatus doubtingUsers(List<Diagnostic> diagnosis) {
+    return diagnosis.stream().anyMatch(it -> it.is(StatusCode.PASSWORD_REJECTED))
+        ? withUsers(
+            users.stream()
+                .map(
+                    it ->
+                        it.unconfirmed(
+                            "not confirmed while MongoDB rejects the sidecar's password"))
+                .toList())
+        : this;
+  }
+
   /** This status with the members that are getting their data. One in seeding is not DOWN. */
   SetStatus syncing(List<MemberSync> found) {
     SetStatus next = withSyncs(found);
@@ -157,9 +171,10 @@ public record SetStatus(
         && memberIssues.stream().allMatch(it -> isSeeding(it.member()));
   }
 
-  /** What is wrong with the members, in a few words each. */
+  /** What is wrong with the members and the set, in a few words each. */
   public List<String> issues() {
-    return memberIssues.stream().map(Issue::text).toList();
+    return Stream.concat(memberIssues.stream().map(Issue::text), Problems.impairments(problems))
+        .toList();
   }
 
   /**
@@ -203,9 +218,12 @@ public record SetStatus(
     return standby.filter(StandbyStatus::isCutOff).isPresent();
   }
 
-  /** Whether the set is whole, each member's pod is ready, and its data is that of the primary. */
+  /**
+   * Whether the set is whole, each member's pod is ready, its data is that of the primary, and no
+   * diagnosis has found an {@linkplain Problems#impairments impairment}.
+   */
   public boolean healthy() {
-    return whole && memberIssues.isEmpty();
+    return whole && issues().isEmpty();
   }
 
   /** Whether the volume of a pod's mongod is full. */

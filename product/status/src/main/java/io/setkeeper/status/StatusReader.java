@@ -213,6 +213,7 @@ public final class StatusReader implements DeploymentReader {
         .with(
             state
                 .status()
+                .doubtingUsers(found)
                 .withProblems(
                     Problems.rootCauses(
                         Stream.concat(found.stream(), state.status().problems().stream()))));

@@ -56,7 +56,12 @@ class DiagnosisIT {
     String status = awaitStatus("MongoDB on shop-0 rejects the sidecar's password");
     shell().ok("kubectl delete pod shop-0");
     awaitEvent("LoginRefused");
-    Status.awaitHealthy(set.clusterCli(), _ -> true);
+    Status.await(
+        set.clusterCli(),
+        it ->
+            it.at("/members/0/state").asString("").equals("PRIMARY")
+                && !it.path("healthy").asBoolean());
+    shell().ok("kubectl wait --for=condition=Ready pod/shop-0 --timeout=120s");
 
     shell().follow(status, "setkeeper rotate");
     awaitNoProblem(1);

@@ -64,6 +64,13 @@ public record UserStatus(
     return new UserStatus(principal, secret, state, detail, change, options);
   }
 
+  /** This status if it may be out of date: a ready one is pending then. */
+  public UserStatus unconfirmed(String why) {
+    return state == State.READY
+        ? new UserStatus(principal, secret, State.PENDING, why, Optional.empty())
+        : this;
+  }
+
   /** The name and the detail. */
   public String text() {
     return principal.map(it -> it.described() + ": ").orElse("") + detail;

@@ -45,6 +45,7 @@ public final class SidecarUserAccess implements UserAccess {
   private final FailedChanges failures;
   private final PasswordCheck passwords = new PasswordCheck();
   private Optional<Mongods> opened = Optional.empty();
+  private List<UsersView.Stored> marked = List.of();
   private int misses;
 
   private record Reading(
@@ -146,6 +147,7 @@ public final class SidecarUserAccess implements UserAccess {
     secrets.close();
     opened.ifPresent(Mongods::close);
     opened = Optional.empty();
+    marked = List.of();
   }
 
   /**
@@ -181,6 +183,7 @@ public final class SidecarUserAccess implements UserAccess {
     HostPort primary = task.source().orElse(mongod);
     mongods().keepOnly(Set.of(primary));
     StoredUsers stored = mongods().users(primary, declarations, passwords);
+    marked = stored.reclaim(declarations, marked);
     ConnectionSecrets connections =
         new ConnectionSecrets(
             secrets, statefulSet, task.address(), mongods().trustedCertificates());

@@ -71,6 +71,11 @@ public final class UserWorker {
     this.guard = guard;
   }
 
+  /** Has the users read again now. */
+  public void refresh() {
+    signals.release();
+  }
+
   /** Ends the thread. */
   public void stop() {
     thread.ifPresent(Thread::interrupt);

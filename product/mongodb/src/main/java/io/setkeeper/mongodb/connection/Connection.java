@@ -46,17 +46,28 @@ import org.jspecify.annotations.Nullable;
  * may know the user by now. So the user's credentials are tried again. A router accepts no key and
  * reports no change, so any refusal of the key also leads back to the user.
  *
+ * <p>mongod logs out the connections of a user that is dropped, even if it is created again, and
+ * the driver does not notice. So such connections are replaced. A command that the user may not run
+ * is sent with the key file: the user may have lost its roles, and even root lacks the internal
+ * ones.
+ *
  * <p>If nothing gives access, the answer stands for a while ({@link RejectedCredentials}).
  */
 public final class Connection implements Commands, AutoCloseable {
   private final MongodAddress target;
   private final Timeouts timeouts;
   private final Optional<TlsContext> tls;
-  private final Session session;
+
+  /** The first session. It stays open for its heartbeat. */
+  private final Session monitored;
+
+  private final Optional<Credentials> user;
   private final boolean hasUser;
   private final Optional<PeerAuthentication> key;
   private final RejectedCredentials rejectedCredentials;
   private final ReplyCache replyCache = new ReplyCache();
+  private volatile Session session;
+  private @Nullable Session loggedOut;
   private volatile @Nullable Session guest;
   private volatile boolean usesKey;
   private volatile boolean userMayBeKnown;
@@ -83,14 +94,16 @@ public final class Connection implements Commands, AutoCloseable {
     this.target = target;
     this.timeouts = timeouts;
     this.tls = tls;
+    this.user = credentials;
     this.hasUser = credentials.isPresent();
     this.key = keyFile.map(file -> new PeerAuthentication(file, ofKey -> open(Optional.of(ofKey))));
     this.usesKey = !hasUser;
     this.rejectedCredentials = new RejectedCredentials(keyFile, System::nanoTime);
-    this.session =
+    this.monitored =
         new Session(
             ClientFactory.open(target, timeouts, credentials, tls, listener(onChange)),
             timeouts.answer());
+    this.session = monitored;
   }
 
   @Override
@@ -159,19 +172,6 @@ public final class Connection implements Commands, AutoCloseable {
         });
   }
 
-  /**
-   * Sends a command with the key file if the user may not: even root lacks the internal commands.
-   */
-  public BsonDocument executeAsMember(BsonDocument command) {
-    try {
-      return execute("admin", command);
-    } catch (MongoCommandException e) {
-      return key.filter(_ -> e.getErrorCode() == ErrorCodes.UNAUTHORIZED)
-          .orElseThrow(() -> e)
-          .run(to -> to.getDatabase("admin").runCommand(command, BsonDocument.class));
-    }
-  }
-
   /** A time-out of zero is none, also for finding the server. So a short command comes first. */
   @Override
   public BsonDocument await(BsonDocument command) {
@@ -228,7 +228,9 @@ public final class Connection implements Commands, AutoCloseable {
 
   @Override
   public void close() {
+    monitored.close();
     session.close();
+    closeLoggedOut();
     leaveAsGuest();
     leaveAsPeer();
   }
@@ -267,9 +269,18 @@ public final class Connection implements Commands, AutoCloseable {
 
   private <T> T asUser(Function<MongoClient, T> command) {
     try {
-      T reply = session.run(command);
+      T reply = loggedIn(command);
       rejectedCredentials.forget();
       return reply;
+    } catch (MongoCommandException e) {
+      if (e.getErrorCode() != ErrorCodes.UNAUTHORIZED || key.isEmpty()) {
+        throw e;
+      }
+      try {
+        return key.get().run(command);
+      } catch (MongoSecurityException keyIsRefused) {
+        throw e;
+      }
     } catch (MongoSecurityException e) {
       if (Failures.isAuthFailure(e) && key.isPresent()) {
         return asPeerInstead(e, key.get(), command);
@@ -284,6 +295,35 @@ public final class Connection implements Commands, AutoCloseable {
       Session without = open(Optional.empty());
       guest = without;
       return asGuest(without, command);
+    }
+  }
+
+  /** A mongod that answers with code 13 has done nothing, so the command can be sent again. */
+  private <T> T loggedIn(Function<MongoClient, T> command) {
+    Session used = session;
+    try {
+      return used.run(command);
+    } catch (MongoCommandException e) {
+      if (!hasUser || !Failures.requiresAuth(e)) {
+        throw e;
+      }
+      return successorOf(used).run(command);
+    }
+  }
+
+  /** Another thread may still use the session, so it stays open until the next one is replaced. */
+  private synchronized Session successorOf(Session used) {
+    if (session.equals(used)) {
+      closeLoggedOut();
+      loggedOut = used.equals(monitored) ? null : used;
+      session = open(user);
+    }
+    return session;
+  }
+
+  private synchronized void closeLoggedOut() {
+    if (loggedOut != null) {
+      loggedOut.close();
     }
   }
 

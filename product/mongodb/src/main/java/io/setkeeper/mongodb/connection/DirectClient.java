@@ -22,7 +22,7 @@ public final class DirectClient {
   /**
    * Opens a client.
    *
-   * @param access authentication and TLS; the key file is used to authenticate if there is no user
+   * @param access authentication and TLS; the key file is preferred to the user
    * @param name the application name of its connections
    * @param timeout the time for which a command waits until the mongod can be reached
    * @throws IllegalArgumentException if the key file or one of the TLS settings is invalid; the
@@ -30,7 +30,7 @@ public final class DirectClient {
    */
   public static MongoClient open(
       HostPort mongod, MongodAccess access, String name, Duration timeout) {
-    return MongoClients.create(settings(mongod, access, name, timeout).build());
+    return KeyFirstClient.open(access, it -> settings(mongod, it, name, timeout));
   }
 
   /**
@@ -43,13 +43,17 @@ public final class DirectClient {
   public static MongoClient openRemote(
       MongodAddress mongod, MongodAccess access, String name, Duration timeout, Duration silence) {
     HostPort named = new HostPort(mongod.name(), mongod.address().port());
-    MongoClientSettings.Builder settings =
-        settings(named, access, name, timeout)
-            .applyToSocketSettings(s -> s.readTimeout(silence.toMillis(), TimeUnit.MILLISECONDS));
-    if (!named.equals(mongod.address())) {
-      settings.inetAddressResolver(_ -> List.of(ClientFactory.addressOf(mongod)));
-    }
-    return MongoClients.create(settings.build());
+    return KeyFirstClient.open(
+        access,
+        it -> {
+          MongoClientSettings.Builder settings =
+              settings(named, it, name, timeout)
+                  .applyToSocketSettings(
+                      s -> s.readTimeout(silence.toMillis(), TimeUnit.MILLISECONDS));
+          return named.equals(mongod.address())
+              ? settings
+              : settings.inetAddressResolver(_ -> List.of(ClientFactory.addressOf(mongod)));
+        });
   }
 
   /**

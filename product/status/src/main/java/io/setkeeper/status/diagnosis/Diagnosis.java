@@ -1,7 +1,10 @@
 package io.setkeeper.status.diagnosis;
 
 import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.state.AccessFailure;
+import io.setkeeper.kubernetes.AnnotationReader;
+import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.PodTemplate;
@@ -38,7 +41,8 @@ record Diagnosis(
                 missing(tls),
                 tls.stream().flatMap(it -> it.problem(now).stream()),
                 keyFile().stream(),
-                password().stream())
+                password().stream(),
+                role().stream())
             .flatMap(it -> it)
             .distinct()
             .toList();
@@ -120,9 +124,40 @@ record Diagnosis(
         entry.map(it -> "secret/" + it.secret()).orElse("pod/" + server.pod()),
         "MongoDB on %s rejects the sidecar's password".formatted(server.pod()),
         canRotate
-            ? "Set a new password in both MongoDB and the Secret: "
-                + subject.command("rotate password")
+            ? repair(server)
             : "Set the sidecar's MONGODB_PASSWORD to the password that its user has in MongoDB, and restart the pods one at a time");
+  }
+
+  private Optional<Diagnostic> role() {
+    return servers.stream()
+        .filter(Server::lacksRole)
+        .findFirst()
+        .map(
+            it ->
+                StatusCode.SIDECAR_ROLE_MISSING.error(
+                    "statefulset/" + statefulSetOf(it),
+                    "the sidecar's user has lost the role root",
+                    repair(it)));
+  }
+
+  private String repair(Server server) {
+    String name = statefulSetOf(server);
+    boolean isPaused =
+        objects
+            .find(Kind.STATEFUL_SET, name)
+            .filter(
+                it -> AnnotationReader.read(Fields.strings(it, "metadata", "annotations")).paused())
+            .isPresent();
+    String resume = "annotate statefulset %s %s-".formatted(name, Annotations.PAUSED);
+    return isPaused
+        ? "The sidecar does not restore its user while the set is paused. Resume it: "
+            + subject.commands().kubectl(resume)
+        : "The sidecar restores a user that was dropped or replaced within seconds. If this lasts, set a new password in both MongoDB and the Secret: "
+            + subject.command("rotate password");
+  }
+
+  private static String statefulSetOf(Server server) {
+    return server.pod().replaceFirst("-[0-9]+$", "");
   }
 
   private static Optional<Diagnostic> unqueried(Server server, List<Diagnostic> causes) {

@@ -17,9 +17,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** The reader of the problems with TLS, credentials and missing objects. Used by one thread. */
+/**
+ * The reader of the problems with TLS, credentials, missing objects and stranded Jobs. Used by one
+ * thread.
+ */
 public final class DiagnosisReader {
   /**
    * The checks open new connections, so a watch repeats them only this often, or when a pod
@@ -94,9 +98,10 @@ public final class DiagnosisReader {
             .flatMap(pod -> objects.find(Kind.POD, pod).map(PodObject::new).stream())
             .flatMap(pod -> StartingPod.ofSilent(pod, configMaps).stream())
             .toList();
+    Subject subject = Subject.of(statefulSets.getFirst(), commands);
     Diagnosis diagnosis =
         new Diagnosis(
-            Subject.of(statefulSets.getFirst(), commands),
+            subject,
             objects,
             statefulSets.stream()
                 .map(it -> new StatefulSetObject(it).template(configMaps))
@@ -104,6 +109,9 @@ public final class DiagnosisReader {
             servers,
             starting);
     certificate = diagnosis.certificate(statefulSets.getFirst(), now);
-    return diagnosis.problems(now);
+    List<JsonNode> pods = kube.listIfAllowed(Kind.POD, commands.namespace()).orElse(List.of());
+    return Stream.concat(
+            diagnosis.problems(now).stream(), new StrandedJobs(subject, now).among(pods))
+        .toList();
   }
 }

@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param certificate the certificate that it presents
  * @param rejectsPassword whether it rejects the password that the sidecar would start with now
  * @param rejectsKeyFile whether it rejects every key that a pod would start with now
+ * @param lacksRole whether the sidecar's user may not manage the replica set
  */
 record Server(
     String pod,
@@ -21,7 +22,18 @@ record Server(
     Optional<Mongod.Unknown> failure,
     Optional<CertificateText> certificate,
     boolean rejectsPassword,
-    boolean rejectsKeyFile) {
+    boolean rejectsKeyFile,
+    boolean lacksRole) {
+
+  Server(
+      String pod,
+      PodTemplate spec,
+      Optional<Mongod.Unknown> failure,
+      Optional<CertificateText> certificate,
+      boolean rejectsPassword,
+      boolean rejectsKeyFile) {
+    this(pod, spec, failure, certificate, rejectsPassword, rejectsKeyFile, false);
+  }
 
   static List<String> pods(List<Server> servers) {
     return servers.stream().map(Server::pod).toList();

@@ -85,7 +85,26 @@ public record Target(
         () -> rejectsAll(user),
         () -> rejectsAll(keys(spec, objects)),
         (password, keyFile) ->
-            new Server(pod.name(), spec, failure, certificate, password, keyFile));
+            new Server(
+                pod.name(),
+                spec,
+                failure,
+                certificate,
+                password,
+                keyFile,
+                !password && lacksRole(user)));
+  }
+
+  private boolean lacksRole(List<Credentials> user) {
+    return checksPassword
+        && user.stream()
+            .anyMatch(
+                it ->
+                    transport
+                        .send(
+                            pod,
+                            (mongods, at) -> Optional.of(mongods.sidecarUser(at, it).lacksRole()))
+                        .orElse(false));
   }
 
   /** The credentials that a diagnosis tries on a pod, in groups of which one each must work. */

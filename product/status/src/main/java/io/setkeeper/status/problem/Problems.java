@@ -49,6 +49,18 @@ public final class Problems {
     return Pattern.compile(message).matcher(problem.cause()).find();
   }
 
+  /** The problems that make a set unhealthy although its members work, in a few words each. */
+  public static Stream<String> impairments(List<Diagnostic> problems) {
+    return problems.stream()
+        .filter(
+            it ->
+                it.is(
+                    StatusCode.PASSWORD_REJECTED,
+                    StatusCode.SIDECAR_ROLE_MISSING,
+                    StatusCode.JOB_STRANDED))
+        .map(it -> it.object() + ": " + it.cause());
+  }
+
   /** Whether a problem is about the certificate or the CA in a Secret. */
   public static boolean isOfTlsSecret(Diagnostic problem) {
     return problem.is(
