@@ -41,6 +41,8 @@ spec:
         spec:
           serviceAccountName: {{ $name }}
           restartPolicy: Never
+          # A pod on a dead node would never terminate, and no further run would start.
+          terminationGracePeriodSeconds: 0
           {{- /* Without the members' priority, the pod displaces no other one. */}}
           {{- with omit (include "setkeeper.scheduling" . | fromYaml) "priorityClassName" }}
           {{- toYaml . | nindent 10 }}

@@ -94,6 +94,8 @@ template:
     serviceAccountName: {{ include "setkeeper.account" . }}
     automountServiceAccountToken: false
     restartPolicy: Never
+    # A pod on a dead node would never terminate, and no further run would start.
+    terminationGracePeriodSeconds: 0
     {{- with include "setkeeper.podSecurity" . }}
     securityContext:
       {{- . | nindent 6 }}

@@ -49,7 +49,8 @@ class MaintenanceTest {
             Chart.render("mongo", "1.31.0", TLS, term + "key=pool", term + "operator=Exists")
                 .get(CRON_JOB))
         .asString()
-        .contains("nodeAffinity", "pool", "ttlSecondsAfterFinished")
+        .contains(
+            "nodeAffinity", "pool", "ttlSecondsAfterFinished", "terminationGracePeriodSeconds")
         .doesNotContain("podAntiAffinity");
   }
 }
