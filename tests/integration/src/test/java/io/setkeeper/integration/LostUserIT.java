@@ -27,7 +27,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** The sidecars' user is dropped, replaced or left without roles, as by a full mongorestore. */
 @Needs({Need.MONGOD, Need.KUBECTL, Need.RESTIC})
 @Tag("long")
-class SidecarUserIT {
+class LostUserIT {
   private static final String DROP = "{dropUser: 'setkeeper'}";
 
   @RegisterExtension private final TestSet set = TestSet.inSandbox().stopped().build();
@@ -59,7 +59,7 @@ class SidecarUserIT {
       shell().follow(unhealthy("has lost the role root"), "kubectl annotate");
       awaitRepair();
 
-      assertThat(set.backups().report().path("windows")).hasSize(1);
+      assertThat(Backups.report(List.of(set.pod("shop-0"))).path("windows")).hasSize(1);
       assertThat(set.pod("shop-0").getMetadata().getUid()).isEqualTo(uid);
       assertThat(set.pod("shop-0").getStatus().getContainerStatuses())
           .allMatch(it -> it.getRestartCount() == 0);
@@ -89,7 +89,7 @@ class SidecarUserIT {
     run(member, "shop", "{insert: 'orders', documents: [{}]}");
     set.backups().awaitArchived(Backups.thisSecond());
     assertThat(shell().ok("kubectl get endpoints shop-primary -o jsonpath={.subsets[*].addresses}"))
-        .contains("shop-0");
+        .contains(set.pod("shop-0").getStatus().getPodIP());
 
     shell().follow(status, "kubectl annotate");
     awaitRepair();
@@ -110,6 +110,12 @@ class SidecarUserIT {
 
     shell().follow(unhealthy("rejects the sidecar's password"), "kubectl annotate");
     awaitRepair();
+
+    try (MongoClient router = asSidecar()) {
+      run(router, "admin", "{updateUser: 'setkeeper', pwd: 'changed on purpose'}");
+    }
+    assertThat(unhealthy("rejects the sidecar's password"))
+        .contains("rotate password cluster/shop");
   }
 
   private void pause() {
