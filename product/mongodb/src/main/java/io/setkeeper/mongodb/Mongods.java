@@ -16,6 +16,7 @@ import io.setkeeper.mongodb.connection.Failures;
 import io.setkeeper.mongodb.connection.KeyFile;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.mongodb.connection.MongodAddress;
+import io.setkeeper.mongodb.connection.Replies;
 import io.setkeeper.mongodb.connection.Timeouts;
 import io.setkeeper.mongodb.survey.SurveyProbe;
 import io.setkeeper.mongodb.tls.CertificateReader;
@@ -496,6 +497,16 @@ public final class Mongods implements AutoCloseable {
   public StoredUsers users(HostPort address, List<Declaration> declared, PasswordCheck passwords)
       throws IOException {
     return StoredUsers.read(connection(address), declared, passwords);
+  }
+
+  /** Asks a member for its users; empty if it does not list them. */
+  public Optional<UserSnapshot> userSnapshot(HostPort address) {
+    return Replies.answer(() -> UserSnapshot.read(connection(address)));
+  }
+
+  /** The lock of a primary's users. */
+  public UserLock userLock(HostPort address) {
+    return new UserLock(connection(address)::execute);
   }
 
   /** Runs {@code rotateCertificates}: the mongod reads its files for TLS again. */

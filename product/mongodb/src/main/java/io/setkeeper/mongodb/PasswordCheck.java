@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.mongodb.internal.authentication.SaslPrep;
 import io.setkeeper.core.users.Declaration;
+import io.setkeeper.mongodb.connection.Credentials;
+import io.setkeeper.mongodb.connection.Replies;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Base64;
@@ -44,18 +46,27 @@ public final class PasswordCheck {
   boolean matches(Declaration.User user, BsonDocument credentials) {
     Result last = bySecret.get(user.secret());
     if (last == null || !last.user().equals(user) || !last.credentials().equals(credentials)) {
-      last = new Result(user, credentials, compare(user, credentials));
+      last =
+          new Result(
+              user, credentials, compare(user.principal().name(), user.password(), credentials));
       bySecret.put(user.secret(), last);
     }
     return last.matches();
   }
 
-  private static boolean compare(Declaration.User user, BsonDocument credentials) {
+  /** Whether the user of this document accepts the credentials. */
+  public static boolean accepts(BsonDocument user, Credentials given) {
+    return given.isCertificate()
+        || (isAllowed(given.password())
+            && compare(given.user(), given.password(), Replies.section(user, "credentials")));
+  }
+
+  private static boolean compare(String user, String password, BsonDocument credentials) {
     try {
       if (credentials.get("SCRAM-SHA-256") instanceof BsonDocument stored) {
-        return derives("SHA-256", SaslPrep.saslPrepStored(user.password()), stored);
+        return derives("SHA-256", SaslPrep.saslPrepStored(password), stored);
       }
-      byte[] digestInput = (user.principal().name() + ":mongo:" + user.password()).getBytes(UTF_8);
+      byte[] digestInput = (user + ":mongo:" + password).getBytes(UTF_8);
       return credentials.get("SCRAM-SHA-1") instanceof BsonDocument stored
           && derives(
               "SHA-1",

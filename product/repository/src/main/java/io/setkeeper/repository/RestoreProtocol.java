@@ -30,6 +30,21 @@ public final class RestoreProtocol {
   /** The variable that, if {@code true}, makes the original's passwords invalid in the new set. */
   public static final String NEW_PASSWORDS = "SETKEEPER_RESTORE_NEW_PASSWORDS";
 
+  /** The variable with the {@link io.setkeeper.mongodb.UserSnapshot} of the running original. */
+  public static final String RUNNING_USERS = "SETKEEPER_RESTORE_RUNNING_USERS";
+
+  /**
+   * The variable that makes the container only lock users in a member's data. It has their keys,
+   * separated by commas.
+   */
+  public static final String REVOKED = "SETKEEPER_RESTORE_REVOKED";
+
+  /**
+   * The variable with a time, as {@code before:SECONDS,INCREMENT}, from which the archive tells
+   * further ones.
+   */
+  public static final String REVOKED_SINCE = "SETKEEPER_RESTORE_REVOKED_SINCE";
+
   /** The line with which the first member says that the others can restore their volumes too. */
   public static final String ALL_MEMBERS = "Restore scope: ALL_MEMBERS";
 
