@@ -127,6 +127,12 @@ public final class DataFiles {
     }
   }
 
+  /** Whether {@link #disarm} would delete something that a member's owner has put there. */
+  public static boolean isCustomized(Path files) throws IOException {
+    return list(files).stream()
+        .anyMatch(it -> Files.isSymbolicLink(it) || it.endsWith("WiredTiger.config"));
+  }
+
   /** A backup can contain these names, too, but its files all have the same owner. */
   private static boolean isOfTheFileSystem(Path file) throws IOException {
     if (!OF_THE_FILE_SYSTEM.contains(String.valueOf(file.getFileName()))

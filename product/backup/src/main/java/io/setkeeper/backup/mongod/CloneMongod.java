@@ -68,7 +68,7 @@ public final class CloneMongod implements AutoCloseable {
   }
 
   /** The same for a mongod that may create collections or indexes for a member. */
-  static CloneMongod alone(Path program, Path files, FileOptions options, Supervision limits)
+  public static CloneMongod alone(Path program, Path files, FileOptions options, Supervision limits)
       throws InterruptedException {
     List<String> more = options.arguments();
     return launch(program, files, freePort(), more, CacheSize.SMALLEST, limits, Access.KEY_ONLY)

@@ -13,8 +13,6 @@ import io.setkeeper.core.backup.OplogLimit;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.core.state.SizeText;
-import io.setkeeper.mongodb.UserPasswords;
-import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.system.Poll;
 import java.io.IOException;
@@ -47,7 +45,8 @@ import org.bson.BsonDocument;
  *       salt, signing keys, new system collections, and aborted transactions. The others replicate
  *       it.
  *   <li>The only replicated data that a further member writes itself are the addresses of a sharded
- *       cluster. They are the same on all members: see {@link ClusterRewrite#applyAhead}.
+ *       cluster. They are the same on all members: see {@link ClusterRewrite#applyAhead}. It also
+ *       deletes the signing keys that the first member deletes.
  *   <li>A trimmed oplog keeps L and all later entries, so the members have a common point.
  *   <li>A further member has no vote until it has caught up, so nothing is ever rolled back to it.
  *   <li>Its checkpoint does not contain a prepared transaction or the state of an index build. If
@@ -59,17 +58,16 @@ import org.bson.BsonDocument;
  *     cluster.
  */
 public record MemberRecovery(
-    Restoration restoration, RestoredSet set, Optional<ClusterRewrite> cluster) {
+    Restoration restoration,
+    RestoredSet set,
+    Optional<ClusterRewrite> cluster,
+    RestoredCredentials credentials) {
   /**
    * Recovers the files of the first member.
    *
    * @param copied the newest entry of the base backup
-   * @param sidecar the credentials that the set must accept
-   * @param replacesPasswords whether it must accept no others
    */
-  public void first(
-      OpTime copied, LaterEntries later, Optional<Credentials> sidecar, boolean replacesPasswords)
-      throws InterruptedException {
+  public void first(OpTime copied, LaterEntries later) throws InterruptedException {
     HostPort self = new HostPort(ServerLauncher.HOST, CloneMongod.freePort());
     Replay replay =
         restoration.prepare(
@@ -95,12 +93,7 @@ public record MemberRecovery(
               .run(primary, this::tell);
         }
         if (needsUsers) {
-          Optional<String> note = new RestoredSidecarUser(primary).admit(sidecar);
-          if (replacesPasswords) {
-            var _ = new UserPasswords(primary.client()).replaceAll(sidecar);
-            note = note.map(_ -> "Replaced the passwords of all users");
-          }
-          note.ifPresent(this::tell);
+          credentials.apply(primary, replay.original(), set, this::tell);
         }
         // A prepared transaction blocks index builds and validation. The member itself then
         // finishes the builds, and a standalone mongod, which prepares nothing, validates.
@@ -140,6 +133,7 @@ public record MemberRecovery(
           checkKind(alone);
           checkEndsAt(alone, replay.last());
           cluster.ifPresent(it -> it.applyAhead(alone, replay.set()));
+          var _ = credentials.deleteKeys(alone, replay.original(), set);
         });
     return replay.last();
   }

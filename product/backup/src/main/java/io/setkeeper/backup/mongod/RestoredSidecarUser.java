@@ -22,9 +22,6 @@ import org.bson.BsonValue;
  * have the current credentials. Without these credentials the sidecars could add no member. No
  * other user is changed.
  *
- * <p>The key file and the members' certificates are not in the data. Neither are the keys in {@code
- * admin.system.keys} derived from them: they sign the cluster time, and a primary makes new ones.
- *
  * @param recovered a primary that accepts the users in its files
  */
 public record RestoredSidecarUser(CloneMongod recovered) {

@@ -49,7 +49,7 @@ public final class Supervision {
   }
 
   /** Passes a line on if the last one is some time ago. */
-  synchronized void tellSometimes(Supplier<String> line) {
+  public synchronized void tellSometimes(Supplier<String> line) {
     if (System.nanoTime() - told >= every.toNanos()) {
       told = System.nanoTime();
       tell(line.get());

@@ -12,6 +12,8 @@ import io.setkeeper.repository.history.OplogSegment;
 import io.setkeeper.repository.history.RecoveryPlan;
 import io.setkeeper.repository.restic.Contents;
 import io.setkeeper.repository.restic.Repository;
+import io.setkeeper.system.FileTree;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -107,6 +109,10 @@ public final class FetchedBackup implements LaterEntries {
   public void fetchCopy(Path files) throws InterruptedException {
     try {
       repository.restore(plan.copy().id(), files);
+      // It has documents of the member that was backed up, which its set has never committed.
+      FileTree.delete(files.resolve("rollback"));
+    } catch (IOException e) {
+      throw new BackupFailure("the files in %s can't be changed: %s".formatted(files, e), e);
     } catch (BackupFailure e) {
       throw failure(plan.copy(), e);
     }

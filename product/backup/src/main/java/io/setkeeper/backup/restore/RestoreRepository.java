@@ -22,8 +22,11 @@ import java.util.function.Consumer;
  *
  * <p>For the latest time, the target is the end of the archive as the CLI knew it. So an outage of
  * the first repository never leads to an earlier state than the user was told.
+ *
+ * @param backups those that may be restored
+ * @param all also those of other replica sets
  */
-record RestoreRepository(Repository repository, Backups backups) {
+record RestoreRepository(Repository repository, Backups backups, Backups all) {
   private static final String SECOND_FAILED = "The second repository has failed: ";
 
   static RestoreRepository open(BackupSettings settings, Path work, Consumer<String> out)
@@ -41,7 +44,7 @@ record RestoreRepository(Repository repository, Backups backups) {
                     || !it.plans(target).isEmpty()
                     || isUnclear(it, target),
             why -> out.accept(SECOND_FAILED + why));
-    RestoreRepository first = new RestoreRepository(repository, listed.first());
+    RestoreRepository first = new RestoreRepository(repository, listed.first(), listed.first());
     if (listed.second().isEmpty()) {
       return first;
     }
@@ -73,7 +76,8 @@ record RestoreRepository(Repository repository, Backups backups) {
     RestoreRepository second =
         new RestoreRepository(
             repository.second().orElseThrow(),
-            has(target) ? all.only(backups.plans(target).getFirst().copy().set()) : all);
+            has(target) ? all.only(backups.plans(target).getFirst().copy().set()) : all,
+            all);
     if (second.has(target)) {
       out.accept("Reading the second repository, because the first " + problem);
       return Optional.of(second);

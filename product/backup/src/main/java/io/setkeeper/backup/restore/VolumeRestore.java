@@ -7,6 +7,7 @@ import io.setkeeper.backup.mongod.MemberRecovery;
 import io.setkeeper.backup.mongod.ReplayFailure;
 import io.setkeeper.backup.mongod.ReplayMode;
 import io.setkeeper.backup.mongod.Restoration;
+import io.setkeeper.backup.mongod.RestoredCredentials;
 import io.setkeeper.backup.mongod.RestoredSet;
 import io.setkeeper.backup.mongod.Supervision;
 import io.setkeeper.backup.mongod.Versions;
@@ -16,6 +17,7 @@ import io.setkeeper.backup.task.AbortedException;
 import io.setkeeper.backup.task.FailureReason;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.OpTime;
+import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.RestoreFailure;
@@ -98,9 +100,10 @@ record VolumeRestore(
         new RestoreProgress(
             Duration.ofSeconds(30), passed -> out.accept(ReportText.estimate(total, passed)))) {
       FetchedBackup fetched = fetch(repository, plans, text);
+      RestoredCredentials credentials = credentials(source, plans.getFirst().copy().set());
       RecoveryPlan plan = fetched.plan();
       try {
-        apply(fetched, text);
+        apply(fetched, credentials, text);
       } catch (BackupFailure e) {
         // A base backup that mongod can't open is deleted by its restore test. A set can end before
         // that.
@@ -112,7 +115,9 @@ record VolumeRestore(
         new RestoredVolume(settings).clear();
         try {
           apply(
-              fetch(repository, plans.subList(plans.indexOf(plan) + 1, plans.size()), text), text);
+              fetch(repository, plans.subList(plans.indexOf(plan) + 1, plans.size()), text),
+              credentials,
+              text);
         } catch (BackupFailure older) {
           e.addSuppressed(older);
           throw isSharded(older) ? older : e;
@@ -122,15 +127,37 @@ record VolumeRestore(
     out.accept("Restored the data of " + text.words(target));
   }
 
+  /** Only the first member changes users, and only with authentication do they matter. */
+  private RestoredCredentials credentials(RestoreRepository source, String set)
+      throws InterruptedException {
+    MongodAccess access = settings.access();
+    boolean replacesPasswords =
+        Boolean.parseBoolean(settings.environment().get(RestoreProtocol.NEW_PASSWORDS));
+    boolean locks =
+        members.isFirst()
+            && members.use() != RestoredSet.Use.INTERNAL
+            && !replacesPasswords
+            && (access.credentials().isPresent() || access.keyFile().isPresent());
+    return new RestoredCredentials(
+        access.credentials(),
+        replacesPasswords,
+        members.isStaging(),
+        locks
+            ? new RevocationSearch(settings, settings.restoreTo(), work, out)
+                    .run(source.repository(), source.all(), set)
+                ::isRevoked
+            : _ -> false);
+  }
+
   /**
    * Recovers the fetched base backup to the target, as a member of a new set. If mongod fails, a
    * second attempt uses none of the means that make a replay faster.
    */
-  private void apply(FetchedBackup fetched, ReportText text)
+  private void apply(FetchedBackup fetched, RestoredCredentials credentials, ReportText text)
       throws IOException, InterruptedException {
     out.accept("Applying the oplog up to " + text.words(settings.restoreTo()));
     try {
-      watched(() -> replay(fetched, firstMode, scope));
+      watched(() -> replay(fetched, credentials, firstMode, scope));
     } catch (BackupFailure e) {
       if (!(e.getCause() instanceof ReplayFailure) || !mayAnotherAttemptHelp(e)) {
         throw e;
@@ -138,7 +165,7 @@ record VolumeRestore(
       out.accept("Starting again with a slower replay, because " + e.getMessage());
       new RestoredVolume(settings).clear();
       watched(() -> fetched.fetchCopy(settings.data()));
-      watched(() -> replay(fetched, ReplayMode.CONSERVATIVE, RestoreScope.ALL));
+      watched(() -> replay(fetched, credentials, ReplayMode.CONSERVATIVE, RestoreScope.ALL));
     }
   }
 
@@ -151,7 +178,11 @@ record VolumeRestore(
     SpaceWatch.ofRestore(DiskSpace.ofProcess(), settings, work).during(step);
   }
 
-  private void replay(FetchedBackup fetched, ReplayMode mode, RestoreScope replayed)
+  private void replay(
+      FetchedBackup fetched,
+      RestoredCredentials credentials,
+      ReplayMode mode,
+      RestoreScope replayed)
       throws InterruptedException {
     Restoration restoration =
         new Restoration(
@@ -166,13 +197,9 @@ record VolumeRestore(
         ClusterAddresses.in(settings.environment())
             .map(to -> new ClusterRewrite(to, settings.isReadOnly(), out));
     RestoredSet set = members.set(fetched.plan().copy(), fetched.copyBytes());
-    MemberRecovery recovery = new MemberRecovery(restoration, set, cluster);
+    MemberRecovery recovery = new MemberRecovery(restoration, set, cluster, credentials);
     if (members.isFirst()) {
-      recovery.first(
-          copied,
-          fetched,
-          settings.access().credentials(),
-          Boolean.parseBoolean(settings.environment().get(RestoreProtocol.NEW_PASSWORDS)));
+      recovery.first(copied, fetched);
     } else {
       Instant begun = Instant.now();
       OpTime last = recovery.further(copied, fetched);

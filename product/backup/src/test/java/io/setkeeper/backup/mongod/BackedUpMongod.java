@@ -75,7 +75,7 @@ public final class BackedUpMongod implements AutoCloseable {
             options,
             new CacheSize(2048),
             Supervision.logging(),
-            ServerLauncher.Access.KEY_ONLY);
+            ServerLauncher.Access.ALSO_STORED_USERS);
     boolean isPrimary = false;
     try {
       mongod.await(this::answers);

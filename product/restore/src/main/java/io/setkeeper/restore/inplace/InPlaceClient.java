@@ -43,6 +43,9 @@ final class InPlaceClient {
   /** The detail with the {@link InPlaceState}. Another format needs another name. */
   private static final String DETAIL = "inPlace1";
 
+  /** The detail with the {@link SwitchUsers}. Another format needs another name. */
+  private static final String USERS = "users1";
+
   private static final String REVIEWS = "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews";
 
   private final MongoDeployment deployment;
@@ -50,6 +53,7 @@ final class InPlaceClient {
   private final Wording wording;
   private final RestoreSource source;
   private Optional<ObjectNode> stored = Optional.empty();
+  private SwitchUsers users = SwitchUsers.NONE;
 
   InPlaceClient(MongoDeployment deployment, RestoreSource source) {
     this.source = source;
@@ -74,6 +78,10 @@ final class InPlaceClient {
   /** Reads the state. The next {@link Write.Save} fails if it has changed since. */
   Optional<InPlaceState> state() {
     stored = kube.find(stateRef());
+    users =
+        detail(USERS)
+            .flatMap(it -> RestoreState.parse(it, SwitchUsers.class))
+            .orElse(SwitchUsers.NONE);
     return stored.map(
         map ->
             RestoreState.of(map)
@@ -81,6 +89,16 @@ final class InPlaceClient {
                 .flatMap(it -> RestoreState.parse(it, InPlaceState.class))
                 .orElseThrow(
                     () -> new BlockedException(InPlaceReason.UNREADABLE.with(Json.name(map)))));
+  }
+
+  /** The users that were read with the state, or were last kept. */
+  SwitchUsers users() {
+    return users;
+  }
+
+  /** Makes the next {@link Write.Save} store these users, unless the state is read again first. */
+  void keep(SwitchUsers changed) {
+    users = changed;
   }
 
   /**
@@ -235,6 +253,9 @@ final class InPlaceClient {
                 "stage",
                 wording.of(InPlacePlan.stage(state))));
     details.put(RestoreState.ORIGIN, origin());
+    if (!users.parts().isEmpty()) {
+      details.put(USERS, Json.MAPPER.writeValueAsString(users));
+    }
     leaked().ifPresent(it -> details.put(LeakedCredentials.DETAIL, it.json()));
     if (state.phase() == InPlacePhase.STAGING) {
       details.put(

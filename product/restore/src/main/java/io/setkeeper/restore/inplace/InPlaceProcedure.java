@@ -61,6 +61,7 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
   private final Servers servers;
   private final TargetTime time;
   private final Staging staging;
+  private final UserLocking locking;
   private final String origin;
   private List<Diagnostic> problems = List.of();
   private List<StepReason> leftovers = List.of();
@@ -98,6 +99,7 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
     RestoreRequest restore = restore().orElse(requestFor(new RestoreTarget.Latest()));
     this.time = new TargetTime(source, restore, clock);
     this.staging = new Staging(deployment, client, source, restore, time, clock);
+    this.locking = new UserLocking(deployment, client, servers, staging, clock);
   }
 
   private static RestoreRequest requestFor(RestoreTarget target) {
@@ -319,6 +321,7 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
     InPlaceState state =
         staging.newState(
             point, Epoch.forStaging(servers.epoch(), clock.instant()), client.observe(List.of()));
+    locking.record(Side.PREVIOUS);
     servers.close();
     id = Optional.of(state.id());
     return perform(
@@ -329,6 +332,10 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
   private StepResult beginSwitch(InPlaceState state, ObservedRestore seen) {
     if (hasSwitched) {
       throw unhealthy(InPlaceReason.OTHER_COMMAND.with());
+    }
+    Optional<StepResult> locks = locking.onVolumes(state, goal(), seen);
+    if (locks.isPresent()) {
+      return locks.get();
     }
     Optional<InPlaceStep> cleanup = new SpareVolumes(state, seen).removeStaging();
     if (cleanup.isPresent()) {
@@ -364,6 +371,10 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
     InPlaceStep step = volumes.begin(goal(), required);
     if (!state.phase().isMovingVolumes() && !step.writes().isEmpty()) {
       checkRestart(state, seen);
+      Optional<InPlaceStep> revocations = locking.beforeSwitch(state, goal());
+      if (revocations.isPresent()) {
+        return client.perform(revocations.get());
+      }
     }
     return perform(step, warnings);
   }
@@ -421,6 +432,10 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
           new VolumeAttributes(state, client.observe(state.volumes())).patches();
       rejected = Optional.of(patches.stream().flatMap(it -> client.tryPatch(it).stream()).toList());
     }
+    Optional<StepResult> locks = locking.onPrimary(state);
+    if (locks.isPresent()) {
+      return locks.get();
+    }
     DeploymentStatus status = servers.status();
     boolean isRaised = servers.raiseEpoch(state.required(), status.healthy());
     problems = status.problems();
@@ -430,6 +445,10 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
     if (!isRaised) {
       return new StepResult.Waiting(InPlaceReason.RAISING_EPOCH.with());
     }
+    if (!client.users().due(state.active()).isEmpty()) {
+      return new StepResult.Waiting(InPlaceReason.AWAITING_LOCKS.with());
+    }
+    locking.record(state.active());
     requestBaseBackup(state);
     return client.perform(
         InPlaceStep.saving(state.in(InPlacePhase.SWITCHED), InPlaceReason.HEALTHY.with()));
@@ -465,6 +484,7 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
         state.active() == Side.RESTORED ? InPlaceReason.ON_RESTORED : InPlaceReason.ON_PREVIOUS;
     List<StepReason> lines = new ArrayList<>(rejected.orElse(List.of()));
     servers.warning().ifPresent(lines::add);
+    lines.addAll(locking.summary());
     lines.add(what.with(words(state.target().point()), spare(state).pvcs()));
     lines.add(InPlaceReason.CHANGE_STREAMS.with());
     lines.addAll(servers.faultTolerance());

@@ -8,13 +8,21 @@ import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.engine.ToleranceReader;
 import io.setkeeper.engine.cluster.UnmanagedParts;
+import io.setkeeper.manifests.model.ContainerVariables;
+import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.Mongods;
+import io.setkeeper.mongodb.UserLock;
+import io.setkeeper.mongodb.UserSnapshot;
+import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.mongodb.connection.MongodAccess;
+import io.setkeeper.mongodb.connection.Replies;
 import io.setkeeper.operations.inventory.OperationInventory;
 import io.setkeeper.operations.inventory.UnfinishedOperation;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.cluster.SetCredentials;
 import io.setkeeper.remote.cluster.SidecarSecrets;
+import io.setkeeper.restore.common.RunningUsers;
 import io.setkeeper.status.DeploymentReader;
 import io.setkeeper.status.DeploymentStatus;
 import io.setkeeper.status.StatusReader;
@@ -23,8 +31,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.bson.BsonDocument;
 
 /** What an in-place restore asks of the mongods. They may all be down. */
 final class Servers implements AutoCloseable {
@@ -120,6 +132,48 @@ final class Servers implements AutoCloseable {
       warning = Optional.of(InPlaceReason.RESTART_CLIENTS.with(why));
     }
     return false;
+  }
+
+  /** The users of a replica set; empty if no member lists them. */
+  Optional<UserSnapshot> users(MongoSet set) {
+    var _ = peer(set).read();
+    return RunningUsers.read(peer(set));
+  }
+
+  /** The keys of the sidecars' users. If their Secret can't be read, it is the command's user. */
+  Set<String> sidecarUsers(MongoSet set) {
+    ContainerVariables.Sources sources =
+        SidecarSecrets.readable(deployment.kube(), set.namespace());
+    List<Credentials> own =
+        deployment.kube().find(set.ref()).stream()
+            .flatMap(it -> PodTemplate.of(it).sidecars().stream())
+            .flatMap(it -> SetCredentials.userOf(it, sources).stream())
+            .toList();
+    return (own.isEmpty() ? access.apply(set).credentials().stream() : own.stream())
+        .map(UserSnapshot::key)
+        .collect(Collectors.toSet());
+  }
+
+  /**
+   * Lets the primary lock the revoked users, and returns a line for each; empty if it has not. A
+   * user who was locked on the volumes, and no longer is, has got a new password since.
+   */
+  Optional<List<String>> lock(MongoSet set, SwitchUsers.Part part) {
+    Predicate<BsonDocument> isDue =
+        it ->
+            UserLock.isLockedAhead(it)
+                || (part.revoked().contains(UserSnapshot.key(it))
+                    && (part.progress() != SwitchUsers.Progress.ON_VOLUMES
+                        || UserLock.isLocked(it)));
+    return primary(set)
+        .flatMap(
+            it ->
+                peer(set)
+                    .send(
+                        it.pod(),
+                        (mongods, at) ->
+                            Replies.answer(
+                                () -> mongods.userLock(at).lock(isDue, UserLock.Mode.OPEN))));
   }
 
   /** What the user must do because the epoch could not be raised. */

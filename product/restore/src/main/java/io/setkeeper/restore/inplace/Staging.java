@@ -28,6 +28,7 @@ import io.setkeeper.restore.common.RestoreResources;
 import io.setkeeper.restore.common.RestoreSource;
 import io.setkeeper.restore.common.RestoringContainer;
 import io.setkeeper.restore.common.RestoringPod;
+import io.setkeeper.restore.common.RunningUsers;
 import io.setkeeper.restore.common.TargetTime;
 import io.setkeeper.restore.inplace.InPlaceState.Part;
 import io.setkeeper.restore.inplace.InPlaceState.Side;
@@ -301,6 +302,13 @@ final class Staging {
         writes);
   }
 
+  /** An init container that can open a member's volume, with the set's own Secrets. */
+  ObjectNode container(MongoSet set, InPlaceState state) {
+    return new RestoringContainer(
+            Original.read(deployment.kube(), set), request, deployment.namespace())
+        .of(state.target().point(), time.zone());
+  }
+
   /**
    * The init container that fills a member's volume in advance, in a pod with another name but the
    * same ordinal. It contacts only the repository, so the old members can still run.
@@ -317,6 +325,10 @@ final class Staging {
     PodEditor.env(container)
         .remove(OMITTED::contains)
         .put(PodEditor.variable(RestoreProtocol.STAGING, epoch));
+    client
+        .users()
+        .users(Side.PREVIOUS, original.set().name())
+        .ifPresent(it -> RunningUsers.pass(it, container));
     if (source.isSharded()) {
       List<String> addresses =
           deployment.replicaSets().stream()

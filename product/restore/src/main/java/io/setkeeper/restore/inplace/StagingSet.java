@@ -97,6 +97,15 @@ record StagingSet(MongoSet set, JsonNode members, InPlaceState state) {
    * @param restore the init container that fills a volume; empty to leave the volumes empty
    */
   ObjectNode statefulSet(Optional<ObjectNode> restore) {
+    ObjectNode staging = unsized(restore);
+    PodTemplate.of(members).containers().stream()
+        .filter(it -> it.name().equals(set.container()))
+        .forEach(it -> RestoreResources.raise(PodEditor.of(staging), it));
+    return staging;
+  }
+
+  /** The same with the resources of the container for backups, instead of mongod's. */
+  ObjectNode unsized(Optional<ObjectNode> restore) {
     ObjectNode staging = object(Kind.STATEFUL_SET, name(set, state));
     ObjectNode spec = members.path("spec").deepCopy().asObject();
     spec.remove(List.of("persistentVolumeClaimRetentionPolicy", "minReadySeconds"));
@@ -113,9 +122,6 @@ record StagingSet(MongoSet set, JsonNode members, InPlaceState state) {
     }
     PodEditor editor = PodEditor.of(staging);
     new AuxiliaryPod(editor).runOnce(restore).protect(members, 2);
-    PodTemplate.of(members).containers().stream()
-        .filter(it -> it.name().equals(set.container()))
-        .forEach(it -> RestoreResources.raise(editor, it));
     replaceLabels(editor);
     editor.annotations().remove("prometheus.io/scrape");
     return staging;

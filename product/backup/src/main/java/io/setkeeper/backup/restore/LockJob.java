@@ -1,0 +1,86 @@
+package io.setkeeper.backup.restore;
+
+import com.mongodb.MongoException;
+import io.setkeeper.backup.disk.DataFiles;
+import io.setkeeper.backup.disk.DataOwner;
+import io.setkeeper.backup.mongod.CloneMongod;
+import io.setkeeper.backup.mongod.Supervision;
+import io.setkeeper.backup.task.FailureReason;
+import io.setkeeper.mongodb.UserLock;
+import io.setkeeper.mongodb.UserSnapshot;
+import io.setkeeper.repository.BackupFailure;
+import io.setkeeper.repository.BackupSettings;
+import io.setkeeper.repository.RestoreProtocol;
+import io.setkeeper.repository.history.Limit;
+import io.setkeeper.repository.restic.Repository;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.bson.BsonDocument;
+
+/**
+ * The container that locks users on a member's volume, before an in-place restore switches to it.
+ * It changes no other document, and writes no oplog entry. The CLI repeats the locks on the
+ * primary, so they reach the archive.
+ */
+public record LockJob(BackupSettings settings, Path work, Consumer<String> out) {
+  /**
+   * Locks the users, unless the volume has no data.
+   *
+   * @throws BackupFailure if they can't be locked
+   */
+  public void run() throws InterruptedException {
+    if (!Files.exists(settings.data().resolve("WiredTiger.turtle"))) {
+      return;
+    }
+    try {
+      if (DataFiles.isCustomized(settings.data())) {
+        throw new BackupFailure("the data directory has links or a configuration of WiredTiger");
+      }
+      try {
+        lock();
+      } finally {
+        DataOwner.of(settings).takeOver(settings.data());
+      }
+    } catch (IOException | MongoException e) {
+      throw new BackupFailure("the users can't be locked: " + FailureReason.of(e), e);
+    }
+  }
+
+  private void lock() throws InterruptedException {
+    List<String> revoked = List.of(settings.value(RestoreProtocol.REVOKED, "").split(",", -1));
+    Predicate<BsonDocument> archived = searchArchive();
+    try (CloneMongod alone =
+        CloneMongod.alone(
+            settings.program(),
+            settings.data(),
+            settings.fileOptions(),
+            Supervision.telling(out))) {
+      var _ =
+          new UserLock(alone::run)
+              .lock(
+                  it -> revoked.contains(UserSnapshot.key(it)) || archived.test(it),
+                  UserLock.Mode.AHEAD);
+      alone.stop();
+    }
+  }
+
+  /** The oplog since then is that of the set which the switch leaves, not that of this data. */
+  private Predicate<BsonDocument> searchArchive() throws InterruptedException {
+    Optional<Limit> since = Limit.parseBefore(settings.value(RestoreProtocol.REVOKED_SINCE, ""));
+    if (since.isEmpty()) {
+      return _ -> false;
+    }
+    Repository repository =
+        new Repository(settings.environment(), settings.of(), work.resolve("restic"));
+    Revocations found =
+        new RevocationSearch(settings, since.get(), work, out)
+            .run(repository, repository.list(), "");
+    Optional<String> sidecar = settings.access().credentials().map(UserSnapshot::key);
+    return it -> found.isRevoked(it) && !sidecar.equals(Optional.of(UserSnapshot.key(it)));
+  }
+}

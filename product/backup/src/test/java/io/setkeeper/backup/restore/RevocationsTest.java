@@ -1,0 +1,84 @@
+package io.setkeeper.backup.restore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.setkeeper.core.state.OpTime;
+import io.setkeeper.mongodb.UserSnapshot;
+import java.util.List;
+import java.util.Optional;
+import org.bson.BsonDocument;
+import org.bson.BsonString;
+import org.junit.jupiter.api.Test;
+
+class RevocationsTest {
+  private static final String LOCK = "AAAA";
+  private static final BsonDocument APP = user("then");
+
+  @Test
+  void aReplacedCollectionRevokesAUserUnlessItComesBackWithItsPassword() {
+    Revocations found = new Revocations("own", Optional.empty());
+    found.add("own", BsonDocument.parse("{op: 'c', o: {drop: 'tempusers'}}"));
+    assertThat(found.isRevoked(APP)).isFalse();
+
+    found.add("own", BsonDocument.parse("{op: 'c', o: {drop: 'system.users'}}"));
+    assertThat(found.isRevoked(APP)).isTrue();
+
+    found.add("own", write("i", APP));
+    assertThat(found.isRevoked(APP)).isFalse();
+
+    found.add(
+        "own",
+        BsonDocument.parse(
+            "{op: 'c', o: {renameCollection: 'admin.x', to: 'admin.system.users'}}"));
+    assertThat(found.isRevoked(APP)).isTrue();
+  }
+
+  @Test
+  void aLaterSetCountsWithItsPasswordsButNotWithItsLocks() {
+    Revocations found = new Revocations("own", Optional.empty());
+    found.add("later", write("u", user(LOCK)));
+    assertThat(found.isRevoked(APP)).isFalse();
+
+    found.add("later", write("u", user("next")));
+    assertThat(found.isRevoked(APP)).isTrue();
+  }
+
+  @Test
+  void theLockOfASwitchRevokesTheEarlierPasswordOfItsOwnSet() {
+    Revocations found = new Revocations("own", Optional.empty());
+    found.add("own", write("u", user(LOCK)));
+
+    assertThat(found.isRevoked(APP)).isTrue();
+    assertThat(running("own", user(LOCK)).isRevoked(APP)).isTrue();
+    assertThat(running("later", user(LOCK)).isRevoked(APP)).isFalse();
+  }
+
+  @Test
+  void anotherRunningSetMayNeverHaveHadAUserUnlessItWasDeclared() {
+    BsonDocument declared =
+        APP.clone().append("customData", BsonDocument.parse("{setkeeper: {secret: 'app'}}"));
+
+    assertThat(running("own").isRevoked(APP)).isTrue();
+    assertThat(running("later").isRevoked(APP)).isFalse();
+    assertThat(running("later").isRevoked(declared)).isTrue();
+    assertThat(running("later", APP).isRevoked(APP)).isFalse();
+    assertThat(running("later", user("next")).isRevoked(APP)).isTrue();
+  }
+
+  private static Revocations running(String set, BsonDocument... users) {
+    String text = UserSnapshot.of(set, new OpTime(1, 2, 3), List.of(users)).text();
+    return new Revocations("own", UserSnapshot.parse(text));
+  }
+
+  private static BsonDocument write(String operation, BsonDocument user) {
+    return new BsonDocument("op", new BsonString(operation))
+        .append("o", user)
+        .append("o2", new BsonDocument("_id", user.get("_id")));
+  }
+
+  private static BsonDocument user(String key) {
+    return BsonDocument.parse(
+        "{_id: 'admin.app', credentials: {'SCRAM-SHA-256': {salt: '%s', storedKey: '%s'}}}"
+            .formatted(key, key));
+  }
+}

@@ -1,0 +1,127 @@
+package io.setkeeper.restore.inplace;
+
+import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.engine.StepResult;
+import io.setkeeper.mongodb.UserSnapshot;
+import io.setkeeper.remote.cluster.MongoDeployment;
+import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.restore.common.RestoringPod;
+import io.setkeeper.restore.inplace.InPlaceState.Side;
+import io.setkeeper.restore.inplace.SwitchUsers.Progress;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The steps that keep revoked users out after a switch: see {@link SwitchUsers}. */
+final class UserLocking {
+  private final MongoDeployment deployment;
+  private final InPlaceClient client;
+  private final Servers servers;
+  private final Staging staging;
+  private final InstantSource clock;
+  private final List<StepReason> locked = new ArrayList<>();
+
+  UserLocking(
+      MongoDeployment deployment,
+      InPlaceClient client,
+      Servers servers,
+      Staging staging,
+      InstantSource clock) {
+    this.deployment = deployment;
+    this.client = client;
+    this.servers = servers;
+    this.staging = staging;
+    this.clock = clock;
+  }
+
+  /** Records the present users with the next save of the state. */
+  void record(Side side) {
+    for (MongoSet set : secured()) {
+      servers
+          .users(set)
+          .ifPresent(it -> client.keep(client.users().recording(side, set.name(), it)));
+    }
+  }
+
+  /**
+   * Reads what was revoked on the running side, for the next save of the state.
+   *
+   * @return the step that begins to lock users; empty if the switch can begin
+   */
+  Optional<InPlaceStep> beforeSwitch(InPlaceState state, Side goal) {
+    for (MongoSet set : secured()) {
+      Optional<UserSnapshot> now = servers.users(set);
+      SwitchUsers users = client.users();
+      client.keep(
+          now.isPresent()
+              ? users.leaving(
+                  state.active(), goal, set.name(), now.get(), servers.sidecarUsers(set))
+              : users.leavingUnasked(state.active(), goal, set.name()));
+    }
+    return client.users().locking(goal).isEmpty()
+        ? Optional.empty()
+        : Optional.of(InPlaceStep.saving(state, InPlaceReason.USERS_REVOKED.with()));
+  }
+
+  /** The next step of the {@link LockingPods}; empty if none are due. */
+  Optional<StepResult> onVolumes(InPlaceState state, Side goal, ObservedRestore seen) {
+    List<SwitchUsers.Part> due = client.users().locking(goal);
+    if (due.isEmpty() || state.phase().isMovingVolumes()) {
+      return Optional.empty();
+    }
+    LockingPods pods = new LockingPods(state, goal, seen);
+    List<ObjectNode> wanted =
+        due.stream()
+            .flatMap(it -> pods.statefulSets(it, set -> staging.container(set, state)).stream())
+            .toList();
+    Optional<InPlaceStep> create = pods.create(wanted);
+    if (create.isPresent()) {
+      return create.map(client::perform);
+    }
+    List<RestoringPod> unfinished = pods.unfinished(wanted);
+    if (!unfinished.stream().allMatch(it -> pods.isStuck(it, wanted, clock.instant()))) {
+      return Optional.of(new StepResult.Running(List.of(), InPlaceProcedure.POLL_INTERVAL));
+    }
+    client.keep(
+        client
+            .users()
+            .lockedAhead(goal, unfinished.isEmpty() ? Progress.ON_VOLUMES : Progress.FAILED));
+    StepReason what =
+        unfinished.stream()
+            .findFirst()
+            .map(it -> it.failure().or(it::unscheduled).orElseGet(it::stage))
+            .map(InPlaceReason.USERS_NOT_LOCKED::with)
+            .orElse(InPlaceReason.USERS_LOCKED.with(goal.word()));
+    return Optional.of(client.perform(InPlaceStep.saving(state, what)));
+  }
+
+  /** Lets a primary lock its revoked users; empty if none is due, or none can do so now. */
+  Optional<StepResult> onPrimary(InPlaceState state) {
+    for (MongoSet set : deployment.replicaSets()) {
+      SwitchUsers.Part part = client.users().part(state.active(), set.name());
+      Optional<List<String>> lines = part.hasRevoked() ? servers.lock(set, part) : Optional.empty();
+      if (lines.isPresent()) {
+        lines.get().stream()
+            .map(InPlaceReason.LOCKED_USER::with)
+            .filter(it -> !locked.contains(it))
+            .forEach(locked::add);
+        client.keep(client.users().locked(part));
+        return Optional.of(
+            client.perform(
+                InPlaceStep.saving(state, InPlaceReason.LOCKS_REPLICATED.with(set.name()))));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Whom this command has locked. */
+  List<StepReason> summary() {
+    return List.copyOf(locked);
+  }
+
+  private List<MongoSet> secured() {
+    return deployment.replicaSets().stream().filter(MongoSet::requiresAuth).toList();
+  }
+}
