@@ -22,15 +22,32 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A sharded cluster of which at least the config servers' StatefulSet exists. Its pods may be down.
  *
  * @param notes receives what the user should know
+ * @param adapter see {@link #adapt}
  */
 public record LiveShardedSource(
-    Kube kube, ShardedCluster cluster, InstantSource clock, Consumer<String> notes)
+    Kube kube,
+    ShardedCluster cluster,
+    InstantSource clock,
+    Consumer<String> notes,
+    Consumer<ObjectNode> adapter)
     implements RestoreSource {
+  /** A source that asks no member for its users. */
+  public LiveShardedSource(
+      Kube kube, ShardedCluster cluster, InstantSource clock, Consumer<String> notes) {
+    this(kube, cluster, clock, notes, _ -> {});
+  }
+
+  @Override
+  public void adapt(ObjectNode object) {
+    adapter.accept(object);
+  }
+
   @Override
   public MongoSet set() {
     return cluster

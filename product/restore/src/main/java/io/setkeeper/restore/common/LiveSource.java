@@ -29,9 +29,20 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param environment the variables for restic, which reads a sandbox's repository
  * @param notes receives what the user should know
+ * @param adapter see {@link #adapt}
  */
-public record LiveSource(Kube kube, MongoSet set, Environment environment, Consumer<String> notes)
+public record LiveSource(
+    Kube kube,
+    MongoSet set,
+    Environment environment,
+    Consumer<String> notes,
+    Consumer<ObjectNode> adapter)
     implements RestoreSource {
+  /** A source that asks no member for its users. */
+  public LiveSource(Kube kube, MongoSet set, Environment environment, Consumer<String> notes) {
+    this(kube, set, environment, notes, _ -> {});
+  }
+
   /** The source for a replica set or a sharded cluster that exists. */
   public static RestoreSource of(
       MongoDeployment deployment,
@@ -39,9 +50,15 @@ public record LiveSource(Kube kube, MongoSet set, Environment environment, Consu
       InstantSource clock,
       Consumer<String> notes) {
     Kube kube = deployment.kube();
+    Consumer<ObjectNode> users = new RunningUsers(deployment)::addTo;
     return deployment.select(
-        set -> new LiveSource(kube, set, environment, notes),
-        cluster -> new LiveShardedSource(kube, cluster, clock, notes));
+        set -> new LiveSource(kube, set, environment, notes, users),
+        cluster -> new LiveShardedSource(kube, cluster, clock, notes, users));
+  }
+
+  @Override
+  public void adapt(ObjectNode object) {
+    adapter.accept(object);
   }
 
   @Override
