@@ -161,7 +161,7 @@ record CopySourceReader(
             place,
             stored,
             rebuilt,
- lent,
+            lent,
             original,
             choice.overrides().anyNode(),
             request.scrub().isPresent());
