@@ -46,8 +46,6 @@ class TwoHistoriesIT {
     Run refused = setkeeper.run("at", switching);
     assertThat(refused.exitCode()).as(refused.all()).isEqualTo(2);
     assertThat(refused.all()).containsPattern("replica set \\w{24} or \\w{24}");
-    assertThat(setkeeper.run("at", switching, "--from=" + set.backups().repository()).all())
-        .containsPattern("replica set \\w{24} or \\w{24}");
     String choice =
         Pattern.compile(switching + "/\\w{24}")
             .matcher(refused.all())

@@ -9,6 +9,7 @@ import io.setkeeper.repository.history.Backups;
 import io.setkeeper.repository.history.BaseBackup;
 import io.setkeeper.repository.history.CopyPlan;
 import io.setkeeper.repository.history.Description;
+import io.setkeeper.repository.history.Limit;
 import io.setkeeper.repository.history.OplogSegment;
 import io.setkeeper.repository.history.StoredSet;
 import io.setkeeper.repository.isolated.PullState;
@@ -115,6 +116,21 @@ class StoredChoiceTest {
   private StoredChoice choose(RestoreTarget target) throws InterruptedException {
     RestoreRequest request = Requests.of(Instant.EPOCH, false, Optional.empty()).withTo(target);
     return StoredChoice.read(listing(), all -> all, request, TEXT, notes::add);
+  }
+
+  @Test
+  void aTimeOfTwoReplicaSetsNeedsTheIdOfOne() throws Exception {
+    backUp("db", 1700);
+    String id = "6b06ee4c1e690628ad44c896";
+    BaseBackup other = new BaseBackup("other", id, new OpTime(1, 950, 1));
+    OplogSegment oplog = new OplogSegment("its", id, other.at(), new OpTime(1, 1550, 1));
+    sets.computeIfPresent(
+        "db", (_, it) -> new StoredSet(it.of(), it.backups().plus(other).plus(oplog), List.of()));
+
+    assertThatThrownBy(() -> choose(TARGET)).hasMessageContaining(id + " or rs");
+    StoredChoice choice =
+        choose(new RestoreTarget.Before(Limit.parse("@1500/" + id).orElseThrow()));
+    assertThat(choice.sets().getFirst().copyFor(choice.second())).contains(other);
   }
 
   @Test
