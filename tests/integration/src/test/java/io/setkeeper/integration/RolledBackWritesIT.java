@@ -68,7 +68,12 @@ class RolledBackWritesIT {
                 "resize", "statefulset/mongo", "--new-volumes", "--storage", "20Gi", "--dry-run"))
         .contains(LOSS);
     shell.ok("mkdir repository && git init -q repository");
-    assertThat(shell.ok("cd repository && setkeeper replace pod/" + pod + " --initial-sync"))
+    assertThat(
+            setkeeper.ok(
+                "replace",
+                "pod/" + pod,
+                "--initial-sync",
+                "--save-to=" + directory.resolve("repository")))
         .containsSubsequence("Saved the rollback files of " + pod, LOSS, "Deleting the pod");
     assertThat(
             shell
