@@ -159,7 +159,7 @@ record UserRules(UsersView.Known view) {
           principal,
           secret,
           State.UNDECLARED,
-          "no longer declared, but it still works. To drop it, annotate the StatefulSet with %s=%s"
+          "no longer declared, but it still exists. To drop it, annotate the StatefulSet with %s=%s"
               .formatted(annotation, stored.order()));
     }
     return stillNeeded(principal, secret)
