@@ -2,9 +2,13 @@ package io.setkeeper.backup.pull;
 
 import io.setkeeper.backup.agent.SnapshotCopier;
 import io.setkeeper.backup.task.Interruption;
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.mongodb.backup.Topology;
+import io.setkeeper.mongodb.connection.Replies;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.history.CopyPlan;
+import io.setkeeper.repository.history.Description;
+import io.setkeeper.repository.history.Descriptions;
 import io.setkeeper.repository.history.StoredSet;
 import io.setkeeper.repository.isolated.PullPlan;
 import io.setkeeper.repository.isolated.PullState;
@@ -24,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.bson.BsonDocument;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -286,7 +291,7 @@ final class IsolatedRepository {
   }
 
   private List<String> stopped(SourceListing listing) throws InterruptedException {
-    Map<String, Boolean> isShard = new HashMap<>();
+    Map<String, Boolean> mustRun = new HashMap<>();
     for (StoredSet stored : own.side().sets()) {
       // The last topology never expires here, so a forged one would fail every later pull.
       if (listing.side().of(stored.of()).topologies().isEmpty()) {
@@ -295,7 +300,7 @@ final class IsolatedRepository {
       try {
         for (Topology.Shard shard :
             new Inventory(repository).topology(stored).map(Topology::shards).orElse(List.of())) {
-          isShard.merge(
+          mustRun.merge(
               stored.namespace() + "/" + shard.statefulSet(), !shard.hasLeft(), Boolean::logicalOr);
         }
       } catch (RuntimeException e) {
@@ -303,7 +308,34 @@ final class IsolatedRepository {
         return List.of("the list of the shards of %s can't be read".formatted(stored.of()));
       }
     }
-    return check(listing).stopped(isShard);
+    SourceCheck check = check(listing);
+    if (check.stopped(mustRun).isEmpty()) {
+      return List.of();
+    }
+    for (StoredSet stored : own.side().sets()) {
+      if (isRestoredBesideItsOriginal(stored)) {
+        mustRun.put(stored.of(), false);
+      }
+    }
+    return check.stopped(mustRun);
+  }
+
+  /** Such a set shares the repository by default, and is usually deleted soon. */
+  private boolean isRestoredBesideItsOriginal(StoredSet stored) throws InterruptedException {
+    Optional<Description> last = new Descriptions(stored.descriptions()).last();
+    if (last.isEmpty()) {
+      return false;
+    }
+    try {
+      BsonDocument content = BsonDocument.parse(new Inventory(repository).read(last.get()));
+      BsonDocument metadata = Replies.section(Replies.section(content, "statefulSet"), "metadata");
+      return Replies.text(Replies.section(metadata, "labels"), Labels.RESTORED_FROM)
+          .filter(it -> !it.equals(stored.namespace()))
+          .isPresent();
+    } catch (RuntimeException forged) {
+      Interruption.check();
+      return false;
+    }
   }
 
   /** Deletes what has expired, and frees its space. The last pull must have had no problem. */

@@ -92,7 +92,11 @@ final class PullFixture {
   }
 
   Repository source() {
-    return new Repository(production, OF, directory.resolve("test"));
+    return source(OF);
+  }
+
+  Repository source(String statefulSet) {
+    return new Repository(production, statefulSet, directory.resolve("test"));
   }
 
   Repository isolated() {

@@ -2,8 +2,10 @@ package io.setkeeper.backup.pull;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.state.OpTime;
 import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.repository.history.BaseBackup;
+import io.setkeeper.repository.history.Description;
 import io.setkeeper.repository.isolated.PullProtocol;
 import io.setkeeper.repository.restic.Inventory;
 import io.setkeeper.repository.restic.Repository;
@@ -69,6 +71,35 @@ class PullJobIT {
           .hasSize(4)
           .doesNotContain(oldest.at());
     }
+  }
+
+  @Test
+  @Tag("long")
+  void aDeletedRestoredSetDoesNotFailThePullButAnotherSetDoes() throws Exception {
+    var _ = set.runForADay();
+    assertThat(set.pull()).as("%s", set.errors).isZero();
+
+    runBriefly("shop-past/mongo", "{'setkeeper.io/restored-from': 'shop'}");
+    var _ = set.runForADay();
+    assertThat(set.pull()).as("%s", set.errors).isZero();
+
+    runBriefly("crm/mongo", "{}");
+    var _ = set.runForADay();
+    assertThat(set.pull()).isEqualTo(1);
+    assertThat(set.errors.getFirst()).contains("crm/mongo").doesNotContain("shop-past");
+  }
+
+  private void runBriefly(String statefulSet, String labels) throws Exception {
+    Repository own = set.source(statefulSet);
+    OpTime now = set.ago(Duration.ZERO);
+    var _ = own.save(set.files("oplog"), "other", set.ago(Duration.ofHours(1)), now);
+    var _ = own.save(set.files("data"), "other", set.ago(Duration.ofMinutes(1)), Optional.empty());
+    var _ =
+        new Inventory(own)
+            .save(
+                Files.createTempDirectory(directory, "description"),
+                new Description("", "other", now.seconds(), now.seconds(), "0a", Optional.empty()),
+                "{statefulSet: {metadata: {labels: %s}}}".formatted(labels));
   }
 
   @Test

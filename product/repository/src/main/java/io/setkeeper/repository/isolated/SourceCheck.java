@@ -132,9 +132,10 @@ public record SourceCheck(
    * for good. So one is ignored if others still run, and it had stopped when the first pull ran or
    * a person acknowledged it.
    *
-   * @param isShard whether a StatefulSet is a shard now, for those that are or were one
+   * @param mustRun whether a StatefulSet counts beside others, where that is known: a shard does,
+   *     and a removed shard or a restored set in another namespace does not
    */
-  public List<String> stopped(Map<String, Boolean> isShard) {
+  public List<String> stopped(Map<String, Boolean> mustRun) {
     Map<String, Instant> ends = new TreeMap<>();
     for (StoredSet stored : source.sets()) {
       stored
@@ -150,7 +151,7 @@ public record SourceCheck(
     ends.forEach(
         (of, end) -> {
           Instant silent = end.plus(SILENCE);
-          boolean counts = isShard.getOrDefault(of, silent.isAfter(state.acknowledged().at()));
+          boolean counts = mustRun.getOrDefault(of, silent.isAfter(state.acknowledged().at()));
           Instant copied =
               Instant.ofEpochSecond(source.of(of).backups().copies().getLast().at().seconds());
           if (!silent.isAfter(now) && (counts || !anyRuns)) {
