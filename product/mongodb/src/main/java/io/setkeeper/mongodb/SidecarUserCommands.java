@@ -154,11 +154,15 @@ public final class SidecarUserCommands {
 
   private boolean mayReconfigure(BsonDocument stored) {
     return isRoot(stored)
-        || find("showPrivileges").stream()
-            .flatMap(it -> Replies.documents(it, "inheritedPrivileges"))
-            .flatMap(it -> it.getArray("actions").stream())
-            .map(it -> it.asString().getValue())
-            .anyMatch(Set.of("replSetConfigure", "anyAction")::contains);
+        || find("showPrivileges").filter(SidecarUserCommands::managesReplicaSet).isPresent();
+  }
+
+  /** Whether a user, as {@code usersInfo} shows it with its privileges, may reconfigure a set. */
+  public static boolean managesReplicaSet(BsonDocument user) {
+    return Replies.documents(user, "inheritedPrivileges")
+        .flatMap(it -> it.getArray("actions").stream())
+        .map(it -> it.asString().getValue())
+        .anyMatch(Set.of("replSetConfigure", "anyAction")::contains);
   }
 
   private Optional<BsonDocument> find(String detail) {

@@ -82,9 +82,16 @@ public record UserLock(BiFunction<String, BsonDocument, BsonDocument> mongod) {
     }
   }
 
-  /** Locks some users, and returns a line for each, with the way to admit it again. */
-  public List<String> lock(Predicate<BsonDocument> isRevoked, Mode mode) {
-    List<String> lines = new ArrayList<>();
+  /** The report of a lock, and the way to admit its user again. */
+  public record Locked(String report, String remedy) {
+    public String line() {
+      return report + ". " + remedy;
+    }
+  }
+
+  /** Locks some users. */
+  public List<Locked> lock(Predicate<BsonDocument> isRevoked, Mode mode) {
+    List<Locked> lines = new ArrayList<>();
     for (BsonDocument user : users().stream().filter(isRevoked).toList()) {
       BsonDocument locked = locked(user, mode);
       BsonDocument update =
@@ -147,7 +154,7 @@ public record UserLock(BiFunction<String, BsonDocument, BsonDocument> mongod) {
     return locked;
   }
 
-  private static String describe(BsonDocument locked) {
+  private static Locked describe(BsonDocument locked) {
     Principal user = UserDocuments.principal(locked);
     String call = "db.getSiblingDB(%s).".formatted(json(new BsonString(user.database())));
     String name = json(new BsonString(user.name()));
@@ -160,17 +167,18 @@ public record UserLock(BiFunction<String, BsonDocument, BsonDocument> mongod) {
                     json(Replies.section(locked, CUSTOM).getArray(FORMER, new BsonArray())))
             : "changeUserPassword(%s, passwordPrompt())".formatted(name);
     Optional<String> secret = UserDocuments.secretOfUser(locked);
-    return "Locked the revoked %s. %s, run in mongosh: %s%s"
-        .formatted(
-            printable(user.described()),
-            secret
-                .map(
-                    it ->
-                        "If Secret %s still declares it, it gets that password. To admit it otherwise"
-                            .formatted(printable(it)))
-                .orElse("To admit it again"),
-            call,
-            admit);
+    return new Locked(
+        "Locked the revoked " + printable(user.described()),
+        "%s, run in mongosh: %s%s"
+            .formatted(
+                secret
+                    .map(
+                        it ->
+                            "If Secret %s still declares it, it gets that password. To admit it otherwise"
+                                .formatted(printable(it)))
+                    .orElse("To admit it again"),
+                call,
+                admit));
   }
 
   private static String json(BsonValue value) {

@@ -60,7 +60,9 @@ public record RestoredCredentials(
     note.ifPresent(out);
     new UserLock(primary::run)
         .lock(it -> !isSidecar(it) && isRevoked.test(it), UserLock.Mode.CLOSED)
-        .forEach(out);
+        // A read-only set has no primary, so nobody can admit them there.
+        .forEach(
+            it -> out.accept(set.use() == RestoredSet.Use.READ_ONLY ? it.report() : it.line()));
   }
 
   private boolean isSidecar(BsonDocument user) {

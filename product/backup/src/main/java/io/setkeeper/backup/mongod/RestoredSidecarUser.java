@@ -3,6 +3,7 @@ package io.setkeeper.backup.mongod;
 import com.mongodb.MongoSecurityException;
 import com.mongodb.client.MongoClient;
 import io.setkeeper.core.state.HostPort;
+import io.setkeeper.mongodb.SidecarUserCommands;
 import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.mongodb.connection.DirectClient;
 import io.setkeeper.mongodb.connection.MongodAccess;
@@ -10,7 +11,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.bson.BsonArray;
 import org.bson.BsonBoolean;
 import org.bson.BsonDocument;
@@ -58,7 +58,7 @@ public record RestoredSidecarUser(CloneMongod recovered) {
         change(database, withPassword(about("updateUser", user), user));
         changes.add("keeps its current password");
       }
-      if (!mayReconfigure(found.getFirst().asDocument())) {
+      if (!SidecarUserCommands.managesReplicaSet(found.getFirst().asDocument())) {
         change(database, about("grantRolesToUser", user).append("roles", root()));
         changes.add("was granted the role root");
       }
@@ -82,13 +82,6 @@ public record RestoredSidecarUser(CloneMongod recovered) {
     } catch (MongoSecurityException refused) {
       return false;
     }
-  }
-
-  private static boolean mayReconfigure(BsonDocument user) {
-    return user.getArray("inheritedPrivileges", new BsonArray()).stream()
-        .flatMap(privilege -> privilege.asDocument().getArray("actions").stream())
-        .map(action -> action.asString().getValue())
-        .anyMatch(Set.of("replSetConfigure", "anyAction")::contains);
   }
 
   /** The data's default write concern may count more members than the one that there is. */

@@ -2,6 +2,7 @@ package io.setkeeper.mongodb.connection;
 
 import com.mongodb.MongoClientSettings;
 import com.mongodb.MongoCommandException;
+import com.mongodb.MongoNodeIsRecoveringException;
 import com.mongodb.MongoSecurityException;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
@@ -73,7 +74,9 @@ final class KeyFirstClient implements InvocationHandler {
       byKey.getDatabase("admin").runCommand(new BsonDocument("ping", new BsonInt32(1)));
       return choose(true);
     } catch (MongoSecurityException e) {
-      if (!(e.getCause() instanceof MongoCommandException)) {
+      // A mongod that shuts down or changes its state has not judged the key.
+      if (!(e.getCause() instanceof MongoCommandException)
+          || e.getCause() instanceof MongoNodeIsRecoveringException) {
         throw e;
       }
       return choose(false);

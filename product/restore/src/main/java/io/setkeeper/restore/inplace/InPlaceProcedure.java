@@ -432,7 +432,7 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
           new VolumeAttributes(state, client.observe(state.volumes())).patches();
       rejected = Optional.of(patches.stream().flatMap(it -> client.tryPatch(it).stream()).toList());
     }
-    Optional<StepResult> locks = locking.onPrimary(state);
+    Optional<StepResult> locks = locking.recordFirst(state).or(() -> locking.onPrimary(state));
     if (locks.isPresent()) {
       return locks.get();
     }
@@ -448,7 +448,6 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
     if (!client.users().due(state.active()).isEmpty()) {
       return new StepResult.Waiting(InPlaceReason.AWAITING_LOCKS.with());
     }
-    locking.record(state.active());
     requestBaseBackup(state);
     return client.perform(
         InPlaceStep.saving(state.in(InPlacePhase.SWITCHED), InPlaceReason.HEALTHY.with()));

@@ -31,6 +31,7 @@ public enum InPlaceReason implements StepReason.Code {
   FINALIZERS("claims"),
   CONSEQUENCES("time"),
   CHANGE_STREAMS(""),
+  USERS_RECORDED("name"),
   USERS_REVOKED(""),
   LOCKING_USERS("side"),
   USERS_LOCKED("side"),

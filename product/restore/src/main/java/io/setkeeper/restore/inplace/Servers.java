@@ -173,7 +173,10 @@ final class Servers implements AutoCloseable {
                         it.pod(),
                         (mongods, at) ->
                             Replies.answer(
-                                () -> mongods.userLock(at).lock(isDue, UserLock.Mode.OPEN))));
+                                () ->
+                                    mongods.userLock(at).lock(isDue, UserLock.Mode.OPEN).stream()
+                                        .map(UserLock.Locked::line)
+                                        .toList())));
   }
 
   /** What the user must do because the epoch could not be raised. */

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * The revocations that a switch must carry to the data on the spare volumes. It is stored as JSON,
  * with the names of these components and constants. Pure.
  *
- * <p>Each side's users are recorded when the members get its data, and when they leave it. Whoever
+ * <p>Each side's users are recorded when its members first answer, and when they leave it. Whoever
  * was dropped or got another password in between is locked on the other side. So a user who has
  * only ever existed on one side keeps working there.
  */
@@ -90,8 +90,11 @@ record SwitchUsers(List<Part> parts) {
             (key, then) -> {
               // The sidecars create each declared user, maybe only after this side was recorded.
               boolean isUndeclared = then.isManaged() && !now.users().containsKey(key);
-              if (!then.isLocked()
-                  && (isUndeclared || (own.isEmpty() && hasNewPassword(key, then, now)))) {
+              // A password may have changed before this side was recorded. That of a declared user
+              // differs anyway, because each side has its own salt.
+              boolean isChanged =
+                  (own.isEmpty() || !then.isManaged()) && hasNewPassword(key, then, now);
+              if (!then.isLocked() && (isUndeclared || isChanged)) {
                 revoked.add(key);
               }
             });
@@ -101,7 +104,7 @@ record SwitchUsers(List<Part> parts) {
         .with(new Part(goal, set, other.users(), List.copyOf(revoked), other.since(), progress));
   }
 
-  /** The same if no member answers. A side that was never recorded has never been healthy. */
+  /** The same if no member answers. A side that was never recorded has never answered. */
   SwitchUsers leavingUnasked(Side side, Side goal, String set) {
     Part other = part(goal, set);
     return users(side, set)

@@ -46,6 +46,29 @@ final class UserLocking {
   }
 
   /**
+   * Records the users of a side that has just started for the first time. Clients connect long
+   * before the set may be healthy, and what is revoked meanwhile must not count as its initial
+   * state.
+   *
+   * @return empty if there is nothing to record, or no member answers yet
+   */
+  Optional<StepResult> recordFirst(InPlaceState state) {
+    for (MongoSet set : secured()) {
+      if (client.users().users(state.active(), set.name()).isPresent()) {
+        continue;
+      }
+      Optional<UserSnapshot> now = servers.users(set);
+      if (now.isPresent()) {
+        client.keep(client.users().recording(state.active(), set.name(), now.get()));
+        return Optional.of(
+            client.perform(
+                InPlaceStep.saving(state, InPlaceReason.USERS_RECORDED.with(set.name()))));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
    * Reads what was revoked on the running side, for the next save of the state.
    *
    * @return the step that begins to lock users; empty if the switch can begin

@@ -90,6 +90,8 @@ public record RestoreManifests(String namespace, ObjectNode statefulSet, List<Ma
     }
     if (request.pausesTtl(from.set().namespace())) {
       new ServerOptions(restored.statefulSet, restored.others).disableTtlMonitor();
+    } else if (!request.readOnly()) {
+      new ServerOptions(restored.statefulSet, restored.others).resumeTtlMonitor(from.statefulSet());
     }
     Optional<ExpandedStorage> expanded =
         ExpandedStorage.of(from.statefulSet()).filter(_ -> request.storage().isEmpty());

@@ -2,6 +2,7 @@ package io.setkeeper.restore.newset;
 
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.option.MongodOptionEdit;
@@ -16,6 +17,7 @@ import io.setkeeper.restore.common.RestoreReason;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.function.Predicate;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -46,14 +48,25 @@ record ServerOptions(ObjectNode statefulSet, Collection<Manifest> others) {
   /** Keeps TTL indexes from deleting documents. */
   void disableTtlMonitor() {
     // mongod refuses a parameter that is set twice.
-    server().options().stream()
-        .filter(it -> it.value().matches("ttlMonitorEnabled=(true|1)"))
-        .findFirst()
-        .flatMap(it -> new OptionEditor(template(), server()).remove(it))
-        .ifPresent(this::apply);
+    removeParameter("ttlMonitorEnabled=(true|1)");
     add(
         NO_TTL_OPTION,
         server -> server.options().stream().anyMatch(it -> it.value().equals(NO_TTL)));
+  }
+
+  /** Lets TTL indexes work, if it is an earlier restore that has paused them in the original. */
+  void resumeTtlMonitor(JsonNode original) {
+    if (Meta.labels(original).containsKey(RestoreManifests.LABEL)) {
+      removeParameter(NO_TTL);
+    }
+  }
+
+  private void removeParameter(String regex) {
+    server().options().stream()
+        .filter(it -> it.value().matches(regex))
+        .findFirst()
+        .flatMap(it -> new OptionEditor(template(), server()).remove(it))
+        .ifPresent(this::apply);
   }
 
   /**

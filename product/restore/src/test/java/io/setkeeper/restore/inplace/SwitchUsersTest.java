@@ -32,6 +32,17 @@ class SwitchUsersTest {
   }
 
   @Test
+  void aPasswordThatChangedBeforeTheRestoredSetWasRecordedIsLocked() {
+    SwitchUsers switched =
+        SwitchUsers.NONE
+            .recording(PREVIOUS, SET, users("leaked:1 app:1:m"))
+            .recording(RESTORED, SET, users("leaked:2 app:2:m"));
+
+    assertThat(goBack(switched, "leaked:2 app:2:m").locking(PREVIOUS).getFirst().revoked())
+        .containsExactly("leaked");
+  }
+
+  @Test
   void theVolumesAreLockedAgainOnlyForAFurtherRevocation() {
     SwitchUsers locked =
         goBack(SwitchUsers.NONE.recording(RESTORED, SET, users("a:1 b:1")), "b:1")

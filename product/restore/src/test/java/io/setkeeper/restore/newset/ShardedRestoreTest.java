@@ -166,6 +166,25 @@ class ShardedRestoreTest {
                     .containsOnlyOnce("--tlsAllowInvalidHostnames"));
   }
 
+  @Test
+  void aRestoreOfARestoredSetCanEndThePauseOfItsTtlIndexes() {
+    ObjectNode config = statefulSet("shop-config");
+    Json.list((ObjectNode) server(config).container().tree(), "args")
+        .add(ServerOptions.NO_TTL_OPTION);
+    RestoreRequest request =
+        Requests.of(Instant.ofEpochSecond(1500), false, Optional.empty())
+            .withTtl(Optional.of(true));
+    assertThat(plan(request).getFirst().manifests().statefulSet().toString())
+        .as("the owner's own option")
+        .contains(ServerOptions.NO_TTL);
+
+    Json.with(config, "metadata", "labels").put(RestoreManifests.LABEL, "earlier");
+
+    assertThat(server(plan(request).getFirst().manifests().statefulSet()).options())
+        .map(MongodOption::value)
+        .doesNotContain(ServerOptions.NO_TTL);
+  }
+
   private static MongodSpec server(ObjectNode statefulSet) {
     return PodTemplate.of(statefulSet).server().orElseThrow();
   }
