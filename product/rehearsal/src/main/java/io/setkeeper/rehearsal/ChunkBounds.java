@@ -17,6 +17,7 @@ import org.bson.BsonMaxKey;
 import org.bson.BsonMinKey;
 import org.bson.BsonValue;
 import org.bson.Document;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The removal of the original's values from a scrubbed sharded cluster: the bounds of its chunks,
@@ -121,7 +122,10 @@ record ChunkBounds(RunningCopy copy, CopyClient router, List<CopyClient> shards)
   }
 
   /** MongoDB compares numbers by their value, whatever their type. */
-  private static boolean isSame(BsonValue one, BsonValue other) {
+  private static boolean isSame(@Nullable BsonValue one, @Nullable BsonValue other) {
+    if (one == null || other == null) {
+      return false;
+    }
     if (one.isNumber() && other.isNumber()) {
       return one.asNumber().doubleValue() == other.asNumber().doubleValue()
           && one.asNumber().longValue() == other.asNumber().longValue();

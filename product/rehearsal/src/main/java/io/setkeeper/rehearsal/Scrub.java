@@ -73,8 +73,8 @@ record Scrub(
       if (isSharded) {
         stopBalancer(client);
       }
-      for (MongoSet set : first.dataSets()) {
-        stopExpiry(first, sets.get(set));
+      for (CopyClient set : sets.values()) {
+        stopExpiry(first, set);
       }
       runScript(first, client, sets, changes);
       if (isSharded) {

@@ -21,11 +21,13 @@ class StrandedJobsTest {
       """;
 
   private static List<Diagnostic> problems(String metadata, String spec, String status) {
-    String pod = "{'metadata': {'name': 'run', %s}, 'spec': {%s}, 'status': {%s}}";
+    String pod =
+        "{'metadata': {'name': 'run', %s}, 'spec': {%s}, 'status': {%s}}"
+            .formatted(metadata, spec, status);
     Subject db =
         new Subject("statefulset", "db", new RemedyCommands(new DirectoryTarget(), "shop"));
     return new StrandedJobs(db, Instant.parse("2026-12-17T14:00:00Z"))
-        .among(List.of(Json.parse(pod.formatted(metadata, spec, status).replace('\'', '"'))))
+        .among(List.of(Json.parse(pod.replace('\'', '"'))))
         .toList();
   }
 
