@@ -67,7 +67,7 @@ final class BackupPullCommand implements Callable<Integer> {
   @Option(
       names = "--acknowledge",
       description =
-          "Accepts the source as it is now, and any failed restore test, so that backups can expire again. It copies nothing.")
+          "Accepts the source as it is now, and any failed restore test, so that backups can expire again. With --keep, it also accepts a shorter retention. It copies nothing.")
   private boolean acknowledge;
 
   @Override
@@ -93,6 +93,10 @@ final class BackupPullCommand implements Callable<Integer> {
             "RESTIC_REPOSITORY_FILE",
             "ISOLATED_RESTIC_REPOSITORY_FILE")
         .forEach(it -> variables.put(it, ""));
+    if (!options.hasRetention()) {
+      // An acknowledgement of something else must not shorten the retention.
+      variables.put(PullProtocol.KEEP, "");
+    }
     variables.put(PullProtocol.VERIFY, String.valueOf(verify));
     variables.put(PullProtocol.ACKNOWLEDGE, String.valueOf(acknowledge));
     variables.put(PullProtocol.WORK, absolute(work.orElseGet(() -> usualWork(environment))));

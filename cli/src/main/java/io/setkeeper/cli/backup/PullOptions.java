@@ -7,6 +7,7 @@ import io.setkeeper.repository.restic.RepositoryVariables;
 import io.setkeeper.status.backup.RepositoryAddress;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** The options that {@code backup pull} and its CronJob have in common. */
@@ -34,7 +35,7 @@ final class PullOptions {
           "The retention policy, counted from the receipt of each backup. The default is "
               + PullProtocol.DEFAULT_KEEP
               + ".")
-  private String keep = PullProtocol.DEFAULT_KEEP;
+  private Optional<String> keep = Optional.empty();
 
   @Option(names = "--no-restore-test", description = "Runs no restore tests, which need a mongod.")
   private boolean withoutRestoreTest;
@@ -45,6 +46,10 @@ final class PullOptions {
 
   RepositoryAddress isolated() {
     return RepositoryAddress.of(to);
+  }
+
+  boolean hasRetention() {
+    return keep.isPresent();
   }
 
   boolean hasRestoreTest() {
@@ -61,7 +66,7 @@ final class PullOptions {
     Map<String, String> variables = new LinkedHashMap<>();
     variables.put(RepositoryVariables.ADDRESS, source().text());
     variables.put(PullProtocol.ISOLATED + RepositoryVariables.ADDRESS, isolated().text());
-    variables.put(PullProtocol.KEEP, keep);
+    variables.put(PullProtocol.KEEP, keep.orElse(PullProtocol.DEFAULT_KEEP));
     variables.put(PullProtocol.RESTORE_TEST, String.valueOf(hasRestoreTest()));
     return variables;
   }

@@ -2,6 +2,7 @@ package io.setkeeper.backup.pull;
 
 import io.setkeeper.backup.agent.SnapshotCopier;
 import io.setkeeper.backup.task.Interruption;
+import io.setkeeper.core.backup.Retention;
 import io.setkeeper.core.keys.Labels;
 import io.setkeeper.mongodb.backup.Topology;
 import io.setkeeper.mongodb.connection.Replies;
@@ -170,7 +171,20 @@ final class IsolatedRepository {
 
   /** Accepts the source as it is. */
   void acknowledge() throws InterruptedException {
-    save(check(list(source.withStrictListings())).acknowledged());
+    PullState accepted = check(list(source.withStrictListings())).acknowledged();
+    save(settings.chosenKeep().map(accepted::keeping).orElse(accepted));
+  }
+
+  /** Stores the retention, so that no later command without it lets the backups expire early. */
+  void storeRetention() throws InterruptedException {
+    Retention kept = state().keptWith(settings.keep());
+    save(state().keeping(kept));
+    if (!kept.equals(settings.keep())) {
+      LOG.warn(
+          "The earlier retention {} still applies. To shorten it, run the pull once with --acknowledge --keep {}",
+          kept,
+          settings.keep());
+    }
   }
 
   /**
@@ -287,7 +301,11 @@ final class IsolatedRepository {
   }
 
   private PullPlan plan(CopyPlan.Side from) {
-    return new PullPlan(from, own, settings.keep(), clock.instant().atZone(ZoneId.systemDefault()));
+    return new PullPlan(
+        from,
+        own,
+        state().keptWith(settings.keep()),
+        clock.instant().atZone(ZoneId.systemDefault()));
   }
 
   private List<String> stopped(SourceListing listing) throws InterruptedException {

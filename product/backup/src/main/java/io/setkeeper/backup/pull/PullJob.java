@@ -89,6 +89,7 @@ public record PullJob(
         isolated.acknowledge();
         LOG.info("The present state of the source is acknowledged");
       } else {
+        isolated.storeRetention();
         problems = pull(settings, isolated);
       }
       work.deleteUnusedCaches();

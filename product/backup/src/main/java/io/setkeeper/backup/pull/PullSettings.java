@@ -15,12 +15,13 @@ import java.util.Optional;
 /**
  * The settings of a pull, from the variables of {@link PullProtocol}.
  *
+ * @param chosenKeep empty if the user has named no retention
  * @param mongod empty if no restore test runs
  */
 record PullSettings(
     RepositoryVariables source,
     RepositoryVariables isolated,
-    Retention keep,
+    Optional<Retention> chosenKeep,
     Optional<Path> mongod,
     boolean verifiesNow,
     boolean acknowledges,
@@ -46,7 +47,7 @@ record PullSettings(
       return new PullSettings(
           source,
           isolated,
-          Retention.parse(all.getOrDefault(PullProtocol.KEEP, PullProtocol.DEFAULT_KEEP)),
+          Optional.ofNullable(all.get(PullProtocol.KEEP)).map(Retention::parse),
           Optional.of(settings.program())
               .filter(_ -> !"false".equals(all.get(PullProtocol.RESTORE_TEST))),
           Boolean.parseBoolean(all.get(PullProtocol.VERIFY)),
@@ -55,6 +56,10 @@ record PullSettings(
     } catch (IllegalArgumentException e) {
       throw new BackupFailure(PullProtocol.KEEP + ": " + e.getMessage(), e);
     }
+  }
+
+  Retention keep() {
+    return chosenKeep.orElseGet(() -> Retention.parse(PullProtocol.DEFAULT_KEEP));
   }
 
   private static void check(RepositoryVariables variables, String prefix, String name) {

@@ -2,11 +2,13 @@ package io.setkeeper.backup.pull;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.setkeeper.core.backup.Retention;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.repository.history.BaseBackup;
 import io.setkeeper.repository.history.Description;
 import io.setkeeper.repository.isolated.PullProtocol;
+import io.setkeeper.repository.isolated.PullState;
 import io.setkeeper.repository.restic.Inventory;
 import io.setkeeper.repository.restic.Repository;
 import io.setkeeper.system.FileTree;
@@ -87,6 +89,29 @@ class PullJobIT {
     var _ = set.runForADay();
     assertThat(set.pull()).isEqualTo(1);
     assertThat(set.errors.getFirst()).contains("crm/mongo").doesNotContain("shop-past");
+  }
+
+  @Test
+  @Tag("long")
+  void aShorterRetentionAppliesOnlyOnceItIsAcknowledged() throws Exception {
+    set.environment.put(PullProtocol.KEEP, "60d");
+    BaseBackup oldest = set.runForADay();
+    assertThat(set.pull()).as("%s", set.errors).isZero();
+
+    set.environment.put(PullProtocol.KEEP, "1d");
+    for (int day = 0; day < 4; day++) {
+      var _ = set.runForADay();
+      assertThat(set.pull()).as("%s", set.errors).isZero();
+    }
+    set.environment.remove(PullProtocol.KEEP);
+    assertThat(set.pull(PullProtocol.ACKNOWLEDGE)).isZero();
+    assertThat(set.received().state().flatMap(PullState::kept)).contains(Retention.parse("60d"));
+    assertThat(set.isolated().list().copies()).hasSize(5);
+
+    set.environment.put(PullProtocol.KEEP, "1d");
+    assertThat(set.pull(PullProtocol.ACKNOWLEDGE)).isZero();
+    assertThat(set.pull(PullProtocol.VERIFY)).as("%s", set.errors).isZero();
+    assertThat(set.isolated().list().copies()).map(BaseBackup::at).doesNotContain(oldest.at());
   }
 
   private void runBriefly(String statefulSet, String labels) throws Exception {

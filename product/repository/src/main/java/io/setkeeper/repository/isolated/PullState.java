@@ -1,5 +1,6 @@
 package io.setkeeper.repository.isolated;
 
+import io.setkeeper.core.backup.Retention;
 import io.setkeeper.mongodb.backup.Window;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,13 +23,16 @@ import org.bson.BsonValue;
  * @param acknowledged what a person has accepted
  * @param checked the time of the last integrity check and expiry
  * @param damage what that check has found; empty if nothing
+ * @param kept the retention that applies, which only an acknowledgement lowers; empty before a pull
+ *     has stored one
  */
 public record PullState(
     Optional<Suspicion> suspicion,
     Map<String, Duration> periods,
     Acknowledged acknowledged,
     Instant checked,
-    String damage) {
+    String damage,
+    Optional<Retention> kept) {
   /** A change of the source that its own retention does not explain, and when it was first seen. */
   public record Suspicion(Instant seen, String what) {}
 
@@ -44,12 +48,27 @@ public record PullState(
   /** The state before the first pull. */
   public static PullState first(Instant now) {
     return new PullState(
-        Optional.empty(), Map.of(), new Acknowledged(now, Map.of(), List.of()), Instant.EPOCH, "");
+        Optional.empty(),
+        Map.of(),
+        new Acknowledged(now, Map.of(), List.of()),
+        Instant.EPOCH,
+        "",
+        Optional.empty());
   }
 
   /** The state after an integrity check. */
   public PullState withCheck(Instant now, String found) {
-    return new PullState(suspicion, periods, acknowledged, now, found);
+    return new PullState(suspicion, periods, acknowledged, now, found, kept);
+  }
+
+  /** The state with another retention. */
+  public PullState keeping(Retention retention) {
+    return new PullState(suspicion, periods, acknowledged, checked, damage, Optional.of(retention));
+  }
+
+  /** The retention that applies under a setting, which an outdated command may have lowered. */
+  public Retention keptWith(Retention setting) {
+    return kept.map(setting::union).orElse(setting);
   }
 
   /** Reads what {@link #document} has written. */
@@ -64,7 +83,9 @@ public record PullState(
             readMap(acknowledged.getArray("lost"), PullState::readWindows),
             acknowledged.getArray("refused").stream().map(it -> it.asString().getValue()).toList()),
         time(json, "checked"),
-        json.getString("damage").getValue());
+        json.getString("damage").getValue(),
+        Optional.ofNullable(json.getString("kept", null))
+            .map(it -> Retention.parse(it.getValue())));
   }
 
   /** The stored form. */
@@ -83,6 +104,7 @@ public record PullState(
             json.append(
                 "suspicion",
                 new BsonDocument("seen", time(it.seen)).append("what", new BsonString(it.what))));
+    kept.ifPresent(it -> json.append("kept", new BsonString(it.toString())));
     return json;
   }
 

@@ -46,7 +46,8 @@ public record SourceCheck(
         periods,
         state.acknowledged(),
         state.checked(),
-        state.damage());
+        state.damage(),
+        state.kept());
   }
 
   /** The state in which the source, as it is now, counts as normal. */
@@ -60,7 +61,8 @@ public record SourceCheck(
         new PullState.Acknowledged(
             now, lost, refused.keySet().stream().limit(MOST_ACKNOWLEDGED).toList()),
         state.checked(),
-        state.damage());
+        state.damage(),
+        state.kept());
   }
 
   private Optional<String> suspicion() {

@@ -98,7 +98,8 @@ class StoredChoiceTest {
                 Map.of(),
                 PullState.first(Instant.EPOCH).acknowledged(),
                 Instant.EPOCH,
-                ""));
+                "",
+                Optional.empty()));
   }
 
   private StoredListing listing() {
