@@ -334,11 +334,36 @@ class RehearsalIT {
     }
   }
 
+  /** It shares this class's set and its rollback. Only a cluster copies the files through exec. */
+  @Test
+  @Order(6)
+  void replaceSavesTheRollbackFilesOfTheVolumeThatItDeletes() {
+    Pod member = rollBack();
+
+    terminal.type(
+        new Page("docs/operate/storage.md")
+            .command("setkeeper replace pod/")
+            .replace("shop-2", member.getMetadata().getName()));
+
+    assertThat(terminal.type("grep -rlF %s setkeeper-saved".formatted(PersonalData.MARKER)))
+        .contains(".bson");
+    assertThat(search(shop, member, "/data/db/rollback")).isEmpty();
+  }
+
   /** Returns a cluster time at which the data has the marker. A rollback saves it in files, too. */
   private BsonTimestamp writePersonalData() {
     Pod primary = shop.members().pod(shop.members().primary());
+    BsonTimestamp time = PersonalData.write(shop.members().mongods().client(primary));
+    var _ = rollBack();
+    terminal.type("setkeeper backup now -n shop --context prod");
+    shop.awaitArchive(Instant.now().plusSeconds(1));
+    return time;
+  }
+
+  /** Cuts the primary off under writes with the marker, and returns it once it has lost some. */
+  private Pod rollBack() {
+    Pod primary = shop.members().pod(shop.members().primary());
     MongoClient client = shop.members().mongods().client(primary);
-    BsonTimestamp time = PersonalData.write(client);
     MongoCollection<Document> people =
         client.getDatabase("shop").getCollection("people").withWriteConcern(WriteConcern.W1);
     var _ = CompletableFuture.runAsync(() -> nodes.cut(nodes.nodeOf(primary), Nodes.Cut.NODES));
@@ -363,12 +388,8 @@ class RehearsalIT {
     nodes.heal(nodes.nodeOf(primary));
     TestSet.patiently("the rollback")
         .until(() -> search(shop, primary, "/data/db/rollback").contains(PersonalData.MARKER));
-    terminal.type(
-        """
-        setkeeper status -n shop --context prod --wait
-        setkeeper backup now -n shop --context prod""");
-    shop.awaitArchive(Instant.now().plusSeconds(1));
-    return time;
+    terminal.type("setkeeper status -n shop --context prod --wait");
+    return primary;
   }
 
   private void assertScrubbed(ReferenceSet set, Pod member, BsonTimestamp before) {
