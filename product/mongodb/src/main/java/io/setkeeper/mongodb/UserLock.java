@@ -82,16 +82,21 @@ public record UserLock(BiFunction<String, BsonDocument, BsonDocument> mongod) {
     }
   }
 
-  /** The report of a lock, and the way to admit its user again. */
-  public record Locked(String report, String remedy) {
+  /** The document of a user that was locked. */
+  public record Locked(BsonDocument user) {
+    public String report() {
+      return "Locked the revoked " + printable(UserDocuments.principal(user).described());
+    }
+
+    /** The report, with the way to admit the user again. */
     public String line() {
-      return report + ". " + remedy;
+      return report() + ". " + howToAdmit(user);
     }
   }
 
   /** Locks some users. */
   public List<Locked> lock(Predicate<BsonDocument> isRevoked, Mode mode) {
-    List<Locked> lines = new ArrayList<>();
+    List<Locked> all = new ArrayList<>();
     for (BsonDocument user : users().stream().filter(isRevoked).toList()) {
       BsonDocument locked = locked(user, mode);
       BsonDocument update =
@@ -105,9 +110,9 @@ public record UserLock(BiFunction<String, BsonDocument, BsonDocument> mongod) {
       if (reply.containsKey("writeErrors") || reply.containsKey("writeConcernError")) {
         throw new MongoException(UserDocuments.principal(user).described() + " was not locked");
       }
-      lines.add(describe(locked));
+      all.add(new Locked(locked));
     }
-    return lines;
+    return all;
   }
 
   /** Whether a user's document has a lock. */
@@ -154,7 +159,7 @@ public record UserLock(BiFunction<String, BsonDocument, BsonDocument> mongod) {
     return locked;
   }
 
-  private static Locked describe(BsonDocument locked) {
+  private static String howToAdmit(BsonDocument locked) {
     Principal user = UserDocuments.principal(locked);
     String call = "db.getSiblingDB(%s).".formatted(json(new BsonString(user.database())));
     String name = json(new BsonString(user.name()));
@@ -167,18 +172,16 @@ public record UserLock(BiFunction<String, BsonDocument, BsonDocument> mongod) {
                     json(Replies.section(locked, CUSTOM).getArray(FORMER, new BsonArray())))
             : "changeUserPassword(%s, passwordPrompt())".formatted(name);
     Optional<String> secret = UserDocuments.secretOfUser(locked);
-    return new Locked(
-        "Locked the revoked " + printable(user.described()),
-        "%s, run in mongosh: %s%s"
-            .formatted(
-                secret
-                    .map(
-                        it ->
-                            "If Secret %s still declares it, it gets that password. To admit it otherwise"
-                                .formatted(printable(it)))
-                    .orElse("To admit it again"),
-                call,
-                admit));
+    return "%s, run in mongosh: %s%s"
+        .formatted(
+            secret
+                .map(
+                    it ->
+                        "If Secret %s still declares it, it gets that password. To admit it otherwise"
+                            .formatted(printable(it)))
+                .orElse("To admit it again"),
+            call,
+            admit);
   }
 
   private static String json(BsonValue value) {
