@@ -26,7 +26,8 @@ final class OfficialImage {
 
   /** The entry point needs the first four. Pods of users and of the chart call the others. */
   private static final List<String> TOOLS =
-      List.of("bash", "chown", "find", "setpriv", "sh", "cat", "chmod", "cp", "mkdir", "sleep");
+      List.of(
+          "bash", "chown", "find", "setpriv", "sh", "cat", "chmod", "cp", "mkdir", "sleep", "wc");
 
   private OfficialImage() {}
 
