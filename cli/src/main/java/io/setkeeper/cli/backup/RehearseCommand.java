@@ -156,7 +156,7 @@ public final class RehearseCommand implements Callable<Integer>, CommandAfterDas
     }
     checkOptions(choice);
     Optional<TargetVersion> version =
-        upgradeTo.map(it -> TargetVersionOptions.parse(it, upgradeImage, via));
+        upgradeTo.map(it -> TargetVersionOptions.parse(it, "--upgrade-image", upgradeImage, via));
     return set.runtime()
         .with(
             PERMISSIONS,

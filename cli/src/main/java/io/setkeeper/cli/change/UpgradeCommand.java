@@ -102,7 +102,8 @@ public final class UpgradeCommand implements Callable<Integer> {
       throw new CommandException("--via needs --to", "Specify the target version, or omit --via");
     }
     backupFirst.check();
-    Optional<TargetVersion> target = to.map(it -> TargetVersionOptions.parse(it, image, via));
+    Optional<TargetVersion> target =
+        to.map(it -> TargetVersionOptions.parse(it, "--mongodb-image", image, via));
     AtomicReference<Optional<Operation>> running = new AtomicReference<>(Optional.empty());
     // A signal deletes the pod of the image check. The upgrade itself can be resumed.
     try (ShutdownSignal.Action _ =

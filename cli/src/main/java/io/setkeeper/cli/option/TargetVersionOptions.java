@@ -21,14 +21,18 @@ public final class TargetVersionOptions {
   /**
    * The target for a version, its image, and the images of intermediate versions.
    *
+   * @param imageOption the name of the option for the target's image
    * @throws CommandException if one of them can't be used
    */
   public static TargetVersion parse(
-      String version, Optional<String> image, Map<String, String> via) {
+      String version, String imageOption, Optional<String> image, Map<String, String> via) {
     TargetVersion target =
         MongoVersion.parse(version)
             .filter(release -> version.matches("[0-9]+(\\.[0-9]+){1,2}"))
-            .map(release -> new TargetVersion(release, version, image, imagesBefore(release, via)))
+            .map(
+                release ->
+                    new TargetVersion(
+                        release, version, image, imagesBefore(release, via, imageOption)))
             .orElseThrow(
                 () ->
                     new CommandException(
@@ -39,13 +43,14 @@ public final class TargetVersionOptions {
   }
 
   private static Map<MongoVersion, String> imagesBefore(
-      MongoVersion last, Map<String, String> via) {
+      MongoVersion last, Map<String, String> via, String imageOption) {
     Map<MongoVersion, String> images = new HashMap<>();
-    via.forEach((release, named) -> images.put(onTheWay(release, named, last), named));
+    via.forEach((release, named) -> images.put(onTheWay(release, named, last, imageOption), named));
     return images;
   }
 
-  private static MongoVersion onTheWay(String release, String named, MongoVersion last) {
+  private static MongoVersion onTheWay(
+      String release, String named, MongoVersion last, String imageOption) {
     return MongoVersion.parse(release)
         .filter(it -> it.toString().equals(release) && it.compareTo(last) < 0 && !named.isBlank())
         .orElseThrow(
@@ -53,7 +58,7 @@ public final class TargetVersionOptions {
                 new CommandException(
                     "--via %s=%s does not name a version before %s and its image"
                         .formatted(release, named, last),
-                    "Write it as --via 7.0=IMAGE. For the target version, use --mongodb-image"));
+                    "Write it as --via 7.0=IMAGE. For the target version, use " + imageOption));
   }
 
   private static void checkImages(TargetVersion target) {

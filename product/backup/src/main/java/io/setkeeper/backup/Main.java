@@ -5,15 +5,14 @@ import io.setkeeper.backup.agent.RestoreTestJob;
 import io.setkeeper.backup.agent.SnapshotJob;
 import io.setkeeper.backup.collection.CollectionRestoreJob;
 import io.setkeeper.backup.pull.PullJob;
-import io.setkeeper.backup.restore.LockJob;
 import io.setkeeper.backup.restore.RestoreJob;
+import io.setkeeper.backup.restore.SwitchJob;
 import io.setkeeper.backup.seed.SeedJob;
 import io.setkeeper.core.backup.RestoreTestSetting;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.Installation;
 import io.setkeeper.repository.RestoreFailure;
-import io.setkeeper.repository.RestoreProtocol;
 import io.setkeeper.repository.collection.WorkerProtocol;
 import io.setkeeper.repository.isolated.PullProtocol;
 import java.nio.file.Path;
@@ -26,7 +25,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /**
  * The entry point of the backup process. Without an argument, it makes backups until it is asked to
  * end. With {@code restore}, it restores a member's data and ends, or runs a {@link
- * CollectionRestoreJob} or a {@link LockJob}. With {@code install} and a directory, it copies the
+ * CollectionRestoreJob} or a {@link SwitchJob}. With {@code install} and a directory, it copies the
  * program there. With the arguments of a {@link SnapshotJob}, it runs that, in the container {@code
  * seed} a {@link SeedJob}, with {@code pull} a {@link PullJob}, and with {@code restore-test} a
  * {@link RestoreTestJob}.
@@ -66,8 +65,8 @@ public final class Main {
       new CollectionRestoreJob(settings, work, System.out::println).run();
       // A StatefulSet restarts a container that exits. The CLI reads the log, and deletes the pod.
       Thread.sleep(Long.MAX_VALUE);
-    } else if (settings.environment().containsKey(RestoreProtocol.REVOKED)) {
-      new LockJob(settings, work, System.out::println).run();
+    } else if (SwitchJob.isWanted(settings)) {
+      new SwitchJob(settings, work, System.out::println).run();
     } else if (arguments.equals(List.of("restore"))) {
       new RestoreJob(settings, work, System.out::println).run();
     } else if (arguments.equals(List.of(PullProtocol.COMMAND))) {

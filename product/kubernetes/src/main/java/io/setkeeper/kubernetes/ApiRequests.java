@@ -9,6 +9,7 @@ import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -44,6 +45,11 @@ public record ApiRequests(
       }
       throw e;
     }
+  }
+
+  /** The time at which the server answers a request for an object, if it tells. */
+  public Optional<Instant> time(Kind kind, String namespace, String name) {
+    return call(() -> new Lister(client, namespace).getDated(kind, name).date());
   }
 
   /** The objects of a collection; none if the server does not know their kind. */

@@ -45,6 +45,18 @@ public final class RestoreProtocol {
    */
   public static final String REVOKED_SINCE = "SETKEEPER_RESTORE_REVOKED_SINCE";
 
+  /**
+   * The variable that makes the container only restart the oplog of a staged member. It has the
+   * time of the new first entry, in seconds since the epoch.
+   */
+  public static final String OPLOG_START = "SETKEEPER_RESTORE_OPLOG_START";
+
+  /**
+   * The start of the line with which a staging pod says that its oplog can be restarted. The time
+   * of the last entry follows, in seconds since the epoch.
+   */
+  public static final String OPLOG_END = "Staged oplog ends at: ";
+
   /** The line with which the first member says that the others can restore their volumes too. */
   public static final String ALL_MEMBERS = "Restore scope: ALL_MEMBERS";
 

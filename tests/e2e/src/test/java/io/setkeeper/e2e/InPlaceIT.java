@@ -2,6 +2,8 @@ package io.setkeeper.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.mongodb.client.MongoCollection;
+import io.setkeeper.fixture.IdleConsumer;
 import io.setkeeper.fixture.Target;
 import io.setkeeper.fixture.TestSet;
 import io.setkeeper.testkit.Need;
@@ -51,11 +53,13 @@ class InPlaceIT {
           Run unconfirmed = terminal.run(restore);
           assertThat(unconfirmed.exitCode()).isEqualTo(2);
           assertServes(shop, "after");
+          IdleConsumer consumer = IdleConsumer.of(orders(shop));
 
           String confirmed = Printed.command(unconfirmed.err(), "setkeeper restore", "--yes");
           assertThat(killAtEachStep(terminal, confirmed, "is restored to"))
               .contains("Replacing the PVCs");
           assertServes(shop, "before");
+          consumer.assertCannotResume(orders(shop));
           assertThat(volumes(shop)).hasSize(6).containsAll(previous);
 
           terminal.command(back).killAt("Replacing the state ConfigMap");
@@ -78,10 +82,17 @@ class InPlaceIT {
         "shop-shard-0",
         "--shards 1 --routers 1",
         (shop, terminal, restore) -> {
+          assertThat(terminal.run(restore).exitCode()).isEqualTo(2);
+          IdleConsumer consumer = IdleConsumer.of(orders(shop));
+          terminal.command(restore + " --yes").killAt("Created a pod for each restored volume");
+          terminal.type(back);
+          assertServes(shop, "after");
+
           terminal.command(restore + " --yes").killAt("All pods have stopped");
           terminal.type(APPLY);
           terminal.type(restore + " --yes");
           assertServes(shop, "before");
+          consumer.assertCannotResume(orders(shop));
 
           terminal.type(back);
           assertServes(shop, "after");
@@ -98,12 +109,10 @@ class InPlaceIT {
       new ApplicationPod(set).loadImage(directory);
       shop.awaitRollouts();
       var _ = new Application(set).start();
-      shop.database("shop").getCollection("orders").insertOne(new Document("item", "before"));
+      orders(shop).insertOne(new Document("item", "before"));
       shop.awaitArchive(Instant.now());
       Instant time = Instant.now().minusSeconds(1).truncatedTo(ChronoUnit.SECONDS);
-      shop.database("shop")
-          .getCollection("orders")
-          .replaceOne(new Document(), new Document("item", "after"));
+      orders(shop).replaceOne(new Document(), new Document("item", "after"));
       String restore = PAGE.command("--to").replaceFirst("'[^']*'", time.toString());
       List<String> declared = shop.declared();
 
@@ -130,11 +139,14 @@ class InPlaceIT {
   /** Asserts which order the data has, and that the application writes to it. */
   private static void assertServes(ReferenceSet shop, String item) {
     var database = shop.database("shop");
-    assertThat(database.getCollection("orders").distinct("item", String.class))
-        .containsExactly(item);
+    assertThat(orders(shop).distinct("item", String.class)).containsExactly(item);
     long visits = database.getCollection("visits").countDocuments();
     TestSet.patiently("the application's writes")
         .until(() -> database.getCollection("visits").countDocuments() > visits);
+  }
+
+  private static MongoCollection<Document> orders(ReferenceSet shop) {
+    return shop.database("shop").getCollection("orders");
   }
 
   private static List<String> volumes(ReferenceSet shop) {

@@ -8,6 +8,7 @@ import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import io.setkeeper.fixture.Backups;
 import io.setkeeper.fixture.Connected;
+import io.setkeeper.fixture.IdleConsumer;
 import io.setkeeper.fixture.Orders;
 import io.setkeeper.fixture.SandboxSetup;
 import io.setkeeper.fixture.SandboxSetup.BackupsBy;
@@ -179,11 +180,22 @@ class RestoreModesIT {
     setkeeper.ok("restore", "--in-place", "--abort");
     TestSet.patiently("only the members' PVCs").until(() -> set.pvcs().size() == 3);
 
-    setkeeper.ok(restore);
+    // The token is from after the staging.
+    assertThat(setkeeper.run("restore", "--in-place", "--to=" + time, "--timeout=90s").all())
+        .contains("The switch was not confirmed");
+    IdleConsumer consumer;
+    try (MongoClient client = set.connect()) {
+      consumer = IdleConsumer.of(Orders.of(client));
+    }
+    assertThat(setkeeper.ok(restore)).contains("Earlier resume tokens now fail");
     assertThat(orders.ids()).containsExactly("wanted");
+    try (MongoClient client = set.connect()) {
+      consumer.assertCannotResume(Orders.of(client));
+    }
     assertThat(setkeeper.ok("status")).contains("--in-place --finish", "--in-place --back");
 
     assertThat(setkeeper.ok("restore", "--in-place", "--back", "--timeout=90s"))
+        .contains("change streams may resume")
         .doesNotContain("Restart your applications");
     assertThat(orders.ids()).containsExactlyInAnyOrder("wanted", "accident");
 

@@ -63,11 +63,11 @@ public record MemberRecovery(
     Optional<ClusterRewrite> cluster,
     RestoredCredentials credentials) {
   /**
-   * Recovers the files of the first member.
+   * Recovers the files of the first member, and returns the last restored entry.
    *
    * @param copied the newest entry of the base backup
    */
-  public void first(OpTime copied, LaterEntries later) throws InterruptedException {
+  public OpTime first(OpTime copied, LaterEntries later) throws InterruptedException {
     HostPort self = new HostPort(ServerLauncher.HOST, CloneMongod.freePort());
     Replay replay =
         restoration.prepare(
@@ -117,6 +117,7 @@ public record MemberRecovery(
     if (!isFinished) {
       finishStandalone(replay, config, _ -> {});
     }
+    return replay.last();
   }
 
   /**

@@ -22,6 +22,7 @@ import org.bson.BsonInt32;
 import org.bson.BsonString;
 import org.bson.BsonTimestamp;
 import org.bson.RawBsonDocument;
+import org.bson.conversions.Bson;
 
 /**
  * The removal of the entries that no recovery needs from the oplog in a base backup's files, while
@@ -35,6 +36,9 @@ import org.bson.RawBsonDocument;
  * when an oplog rolls over, and is never applied twice.
  */
 final class OplogTrim {
+  /** Selects the sessions in {@code config.transactions} whose transaction is open. */
+  static final Bson OPEN = Filters.in("state", "prepared", "inProgress");
+
   private static final String LOCAL = "local";
   private static final String OPLOG = "oplog.rs";
   private static final String SHORTER = "oplog.since";
@@ -138,7 +142,7 @@ final class OplogTrim {
             .client()
             .getDatabase("config")
             .getCollection("transactions", BsonDocument.class)
-            .find(Filters.in("state", "prepared", "inProgress"))) {
+            .find(OPEN)) {
       BsonTimestamp start =
           session
               .getDocument("startOpTime", new BsonDocument())
@@ -207,7 +211,8 @@ final class OplogTrim {
     } while (poll.pause() && Files.exists(old));
   }
 
-  private void deleteAndCompact(BsonTimestamp first, MongoVersion release) {
+  /** Deletes entries, and leaves the file at its size. */
+  void deleteBefore(BsonTimestamp first, MongoVersion release) {
     if (release.isSince(7, 0)) {
       // A batch needs an _id, which entries do not have.
       var _ =
@@ -215,6 +220,10 @@ final class OplogTrim {
               "admin", BsonDocument.parse("{setParameter: 1, batchUserMultiDeletes: false}"));
     }
     var _ = entries.deleteMany(Filters.lt("ts", first));
+  }
+
+  private void deleteAndCompact(BsonTimestamp first, MongoVersion release) {
+    deleteBefore(first, release);
     for (int i = 0; i < COMPACTIONS; i++) {
       checkpoint();
       var _ = mongod.run(LOCAL, new BsonDocument("compact", new BsonString(OPLOG)));

@@ -34,8 +34,7 @@ record Replay(
   }
 
   /** Without a primary nothing is committed, so a normal shutdown would discard the replay. */
-  private static final String KEEP_UNCOMMITTED =
-      "--setParameter=takeUnstableCheckpointOnShutdown=true";
+  static final String KEEP_UNCOMMITTED = "--setParameter=takeUnstableCheckpointOnShutdown=true";
 
   /**
    * Without it, every replaced document version stays in {@code WiredTigerHS.wt} until the replay

@@ -198,12 +198,17 @@ record VolumeRestore(
             .map(to -> new ClusterRewrite(to, settings.isReadOnly(), out));
     RestoredSet set = members.set(fetched.plan().copy(), fetched.copyBytes());
     MemberRecovery recovery = new MemberRecovery(restoration, set, cluster, credentials);
-    if (members.isFirst()) {
-      recovery.first(copied, fetched);
-    } else {
-      Instant begun = Instant.now();
-      OpTime last = recovery.further(copied, fetched);
+    Instant begun = Instant.now();
+    OpTime last =
+        members.isFirst() ? recovery.first(copied, fetched) : recovery.further(copied, fetched);
+    if (!members.isFirst()) {
       new JoinCheck(members).run(set.id(last), last, Duration.between(begun, Instant.now()));
+    }
+    if (members.isStaging()) {
+      out.accept("Preparing the oplog for the switch");
+      SwitchJob.oplog(settings, out)
+          .prepare(last)
+          .ifPresent(end -> out.accept(RestoreProtocol.OPLOG_END + end.seconds()));
     }
   }
 

@@ -1,10 +1,12 @@
 package io.setkeeper.backup.mongod;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.mongodb.client.model.Filters;
 import com.mongodb.client.model.Indexes;
 import io.setkeeper.backup.oplog.Entries;
+import io.setkeeper.core.backup.FileOptions;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.RestoreProtocol;
@@ -14,7 +16,9 @@ import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
@@ -86,6 +90,60 @@ class MemberRecoveryIT {
         assertWritesWithDefault(first, "tagged");
       }
     }
+  }
+
+  @Test
+  @Tag("long")
+  void afterTheOplogsAreRestartedTheMembersReplicateAndAnEarlierResumeTokenFails()
+      throws Exception {
+    try (BackedUpMongod set = new BackedUpMongod(directory)) {
+      BaseBackup copy = set.saveCopy();
+      OpTime target = set.insert("shop", "orders", "{_id: 'kept'}");
+      set.archive(copy.at(), target);
+      for (String pod : List.of(FIRST, SECOND)) {
+        restore(set, target, pod, Map.of("HOSTNAME", "s-" + pod, RestoreProtocol.STAGING, "7,9"));
+      }
+      assertThat(set.said()).filteredOn(it -> it.startsWith(RestoreProtocol.OPLOG_END)).hasSize(2);
+      var _ = set.insert("shop", "orders", "{_id: 'lost'}");
+      BsonDocument idle =
+          set.client()
+              .getDatabase("shop")
+              .runCommand(watching("{}"), BsonDocument.class)
+              .getDocument("cursor")
+              .getDocument("postBatchResumeToken");
+
+      // A switch that was reversed has reached only one member, and its container ran twice.
+      long reversed = Instant.now().getEpochSecond() + 1;
+      restart(FIRST, reversed);
+      restart(FIRST, reversed);
+      restart(FIRST, reversed + 1);
+      restart(SECOND, reversed + 1);
+
+      BsonDocument resume = watching(new BsonDocument("resumeAfter", idle).toJson());
+      try (BareServer first = start(FIRST, firstPort);
+          BareServer second = start(SECOND, secondPort)) {
+        second.assertFollows(first);
+        assertThat(second.ask("admin", "{usersInfo: 'sidecar'}").getArray("users")).hasSize(1);
+        for (BareServer member : List.of(first, second)) {
+          assertThatThrownBy(() -> member.ask("shop", resume.toJson()))
+              .hasMessageContaining("ChangeStreamHistoryLost");
+          assertThat(member.ask("shop", watching("{}").toJson())).containsKey("cursor");
+        }
+        first.run("{fsync: 1}");
+      }
+      assertThatThrownBy(() -> restart(FIRST, reversed + 3600))
+          .hasMessageContaining("does not have the data that this restore has staged");
+    }
+  }
+
+  private static BsonDocument watching(String options) {
+    return BsonDocument.parse(
+        "{aggregate: 'orders', pipeline: [{$changeStream: %s}], cursor: {}}".formatted(options));
+  }
+
+  private void restart(String pod, long second) throws InterruptedException {
+    new OplogRestart(Need.MONGOD.program(), volume(pod), FileOptions.UNKNOWN, Supervision.logging())
+        .run(second);
   }
 
   @Test

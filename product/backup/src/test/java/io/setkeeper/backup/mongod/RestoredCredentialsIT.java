@@ -10,7 +10,7 @@ import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoDatabase;
 import io.setkeeper.backup.oplog.OplogTail;
-import io.setkeeper.backup.restore.LockJob;
+import io.setkeeper.backup.restore.SwitchJob;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.mongodb.UserLock;
 import io.setkeeper.mongodb.UserSnapshot;
@@ -148,7 +148,7 @@ class RestoredCredentialsIT {
       variables.put(
           RestoreProtocol.REVOKED_SINCE,
           "before:%d,%d".formatted(running.at().seconds(), running.at().increment() + 1));
-      new LockJob(
+      new SwitchJob(
               new BackupSettings(variables),
               Files.createDirectory(directory.resolve("lock")),
               _ -> {})

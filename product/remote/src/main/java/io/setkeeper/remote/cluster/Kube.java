@@ -146,6 +146,11 @@ public final class Kube implements AutoCloseable {
     return cache.isPresent() ? cache.get().find(ref, () -> findAt(ref.path())) : findAt(ref.path());
   }
 
+  /** The time at which the API server answers a request for an object, if it tells. */
+  public Optional<Instant> serverTime(Ref ref) {
+    return api.time(ref.type(), ref.namespace(), ref.name());
+  }
+
   /** The object at a path, for a kind that {@link Kind} does not have. */
   public Optional<ObjectNode> findAt(String path) {
     return api.get(path).map(Json::parse);

@@ -56,6 +56,7 @@ public final class RestoreLogs {
       unseen(pod.run(), log).stream()
           .filter(it -> !it.startsWith(RestoreFailure.PREFIX))
           .filter(it -> !it.equals(RestoreProtocol.ALL_MEMBERS))
+          .filter(it -> !it.startsWith(RestoreProtocol.OPLOG_END))
           .filter(it -> results.stream().noneMatch(it::startsWith))
           .forEach(it -> out.accept(RestoreReason.LOG.with(prefix + it)));
       unreadable.remove(ref.name());

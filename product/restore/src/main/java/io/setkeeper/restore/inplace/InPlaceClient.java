@@ -27,6 +27,7 @@ import io.setkeeper.restore.inplace.InPlaceState.Volume;
 import io.setkeeper.restore.state.RestoreState;
 import io.setkeeper.restore.state.RestoreStore;
 import io.setkeeper.status.problem.InPlaceSwitch;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +47,9 @@ final class InPlaceClient {
   /** The detail with the {@link SwitchUsers}. Another format needs another name. */
   private static final String USERS = "users1";
 
+  /** The detail with the {@link SwitchOplogs}. Another format needs another name. */
+  private static final String OPLOGS = "oplogs1";
+
   private static final String REVIEWS = "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews";
 
   private final MongoDeployment deployment;
@@ -54,6 +58,7 @@ final class InPlaceClient {
   private final RestoreSource source;
   private Optional<ObjectNode> stored = Optional.empty();
   private SwitchUsers users = SwitchUsers.NONE;
+  private SwitchOplogs oplogs = SwitchOplogs.NONE;
 
   InPlaceClient(MongoDeployment deployment, RestoreSource source) {
     this.source = source;
@@ -82,6 +87,10 @@ final class InPlaceClient {
         detail(USERS)
             .flatMap(it -> RestoreState.parse(it, SwitchUsers.class))
             .orElse(SwitchUsers.NONE);
+    oplogs =
+        detail(OPLOGS)
+            .flatMap(it -> RestoreState.parse(it, SwitchOplogs.class))
+            .orElse(SwitchOplogs.NONE);
     return stored.map(
         map ->
             RestoreState.of(map)
@@ -99,6 +108,20 @@ final class InPlaceClient {
   /** Makes the next {@link Write.Save} store these users, unless the state is read again first. */
   void keep(SwitchUsers changed) {
     users = changed;
+  }
+
+  /** The same for the oplogs. */
+  void keep(SwitchOplogs changed) {
+    oplogs = changed;
+  }
+
+  SwitchOplogs oplogs() {
+    return oplogs;
+  }
+
+  /** The API server's time. The clock of the user's machine may be far from those of the nodes. */
+  Optional<Instant> serverTime() {
+    return kube.serverTime(stateRef());
   }
 
   /**
@@ -255,6 +278,9 @@ final class InPlaceClient {
     details.put(RestoreState.ORIGIN, origin());
     if (!users.parts().isEmpty()) {
       details.put(USERS, Json.MAPPER.writeValueAsString(users));
+    }
+    if (!oplogs.equals(SwitchOplogs.NONE)) {
+      details.put(OPLOGS, Json.MAPPER.writeValueAsString(oplogs));
     }
     leaked().ifPresent(it -> details.put(LeakedCredentials.DETAIL, it.json()));
     if (state.phase() == InPlacePhase.STAGING) {

@@ -62,6 +62,7 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
   private final TargetTime time;
   private final Staging staging;
   private final UserLocking locking;
+  private final OplogRestarts oplogs;
   private final String origin;
   private List<Diagnostic> problems = List.of();
   private List<StepReason> leftovers = List.of();
@@ -100,6 +101,7 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
     this.time = new TargetTime(source, restore, clock);
     this.staging = new Staging(deployment, client, source, restore, time, clock);
     this.locking = new UserLocking(deployment, client, servers, staging, clock);
+    this.oplogs = new OplogRestarts(client, staging, clock);
   }
 
   private static RestoreRequest requestFor(RestoreTarget target) {
@@ -376,6 +378,7 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
         return client.perform(revocations.get());
       }
     }
+    oplogs.beforeSwitch(state, goal(), seen);
     return perform(step, warnings);
   }
 
@@ -409,6 +412,9 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
     Optional<StepReason> stuck = stuckPod(seen);
     if (step.what().code() == InPlaceReason.PODS_TERMINATING && stuck.isPresent()) {
       throw unhealthy(stuck.get());
+    }
+    if (step.what().code() == InPlaceReason.STOPPED) {
+      return oplogs.whileStopped(state, seen).orElseGet(() -> client.perform(step));
     }
     return client.perform(step);
   }
@@ -485,7 +491,7 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
     servers.warning().ifPresent(lines::add);
     lines.addAll(locking.summary());
     lines.add(what.with(words(state.target().point()), spare(state).pvcs()));
-    lines.add(InPlaceReason.CHANGE_STREAMS.with());
+    lines.add(oplogs.summary());
     lines.addAll(servers.faultTolerance());
     return lines;
   }

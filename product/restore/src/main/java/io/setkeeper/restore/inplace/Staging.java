@@ -35,6 +35,8 @@ import io.setkeeper.restore.inplace.InPlaceState.Side;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -193,6 +195,7 @@ final class Staging {
     List<StepReason> log = new ArrayList<>();
     shrinkIfStuck(state, seen).ifPresent(log::add);
     List<StepResult> results = new ArrayList<>();
+    Map<MongoSet, List<String>> firstLogs = new LinkedHashMap<>();
     for (MongoSet set : seen.sets()) {
       JsonNode staging =
           ObservedRestore.named(seen.statefulSets(), StagingSet.name(set, state)).orElseThrow();
@@ -201,7 +204,7 @@ final class Staging {
       }
       for (String name : StagingSet.pods(set, state)) {
         RestoringPod pod = RestoringPod.among(seen.pods(), name);
-        var _ = logs.follow(pod, StagingSet.member(set, name) + ": ", log::add);
+        firstLogs.putIfAbsent(set, logs.follow(pod, StagingSet.member(set, name) + ": ", log::add));
         StepResult result = attempts.result(name, pod);
         results.add(
             result instanceof StepResult.Waiting
@@ -214,10 +217,37 @@ final class Staging {
                 : result.map(Staging::withOwnRemedy));
       }
     }
-    return log.isEmpty()
-        ? unfinished(results)
-            .orElseGet(() -> client.perform(new SpareVolumes(state, seen).recordStaged()))
-        : new StepResult.Running(log, Duration.ZERO);
+    if (!log.isEmpty()) {
+      return new StepResult.Running(log, Duration.ZERO);
+    }
+    Optional<StepResult> unfinished = unfinished(results);
+    if (unfinished.isPresent()) {
+      return unfinished.get();
+    }
+    client.keep(preparedOplogs(firstLogs, seen, state));
+    return client.perform(new SpareVolumes(state, seen).recordStaged());
+  }
+
+  /** The oplogs that can be restarted, as the log of each set's first pod tells. */
+  private static SwitchOplogs preparedOplogs(
+      Map<MongoSet, List<String>> firstLogs, ObservedRestore seen, InPlaceState state) {
+    List<String> sets = new ArrayList<>();
+    long end = 0;
+    for (Map.Entry<MongoSet, List<String>> log : firstLogs.entrySet()) {
+      for (String line : log.getValue()) {
+        if (line.startsWith(RestoreProtocol.OPLOG_END)) {
+          sets.add(log.getKey().name());
+          end = Math.max(end, Long.parseLong(line.substring(RestoreProtocol.OPLOG_END.length())));
+        }
+      }
+    }
+    Map<String, String> images = new HashMap<>();
+    seen.statefulSets().stream()
+        .filter(state::owns)
+        .flatMap(it -> PodTemplate.of(it).initContainers().stream())
+        .filter(it -> !it.isBackup())
+        .forEach(it -> images.put(it.name(), it.image()));
+    return SwitchOplogs.staged(sets, images, end);
   }
 
   /** A command without the credentials must not let the pods read the set's own repository. */

@@ -5,12 +5,14 @@ import io.setkeeper.engine.StepResult;
 import io.setkeeper.mongodb.UserSnapshot;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.repository.RestoreProtocol;
 import io.setkeeper.restore.common.RestoringPod;
 import io.setkeeper.restore.inplace.InPlaceState.Side;
 import io.setkeeper.restore.inplace.SwitchUsers.Progress;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -88,18 +90,28 @@ final class UserLocking {
         : Optional.of(InPlaceStep.saving(state, InPlaceReason.USERS_REVOKED.with()));
   }
 
-  /** The next step of the {@link LockingPods}; empty if none are due. */
+  /**
+   * The next step of the pods that lock users on the spare volumes, while the members still run on
+   * the others. So no member ever accepts these users.
+   *
+   * @return empty if none are due
+   */
   Optional<StepResult> onVolumes(InPlaceState state, Side goal, ObservedRestore seen) {
     List<SwitchUsers.Part> due = client.users().locking(goal);
     if (due.isEmpty() || state.phase().isMovingVolumes()) {
       return Optional.empty();
     }
-    LockingPods pods = new LockingPods(state, goal, seen);
+    SwitchPods pods = new SwitchPods("lock", state, goal, seen, client.oplogs().images());
     List<ObjectNode> wanted =
         due.stream()
-            .flatMap(it -> pods.statefulSets(it, set -> staging.container(set, state)).stream())
+            .flatMap(
+                it ->
+                    pods
+                        .statefulSets(it.set(), set -> staging.container(set, state), task(it))
+                        .stream())
             .toList();
-    Optional<InPlaceStep> create = pods.create(wanted);
+    Optional<InPlaceStep> create =
+        pods.create(wanted, InPlaceReason.LOCKING_USERS.with(goal.word()));
     if (create.isPresent()) {
       return create.map(client::perform);
     }
@@ -112,12 +124,18 @@ final class UserLocking {
             .users()
             .lockedAhead(goal, unfinished.isEmpty() ? Progress.ON_VOLUMES : Progress.FAILED));
     StepReason what =
-        unfinished.stream()
-            .findFirst()
-            .map(it -> it.failure().or(it::unscheduled).orElseGet(it::stage))
+        SwitchPods.obstacle(unfinished)
             .map(InPlaceReason.USERS_NOT_LOCKED::with)
             .orElse(InPlaceReason.USERS_LOCKED.with(goal.word()));
     return Optional.of(client.perform(InPlaceStep.saving(state, what)));
+  }
+
+  private static Map<String, String> task(SwitchUsers.Part part) {
+    return Map.of(
+        RestoreProtocol.REVOKED,
+        String.join(",", part.revoked()),
+        RestoreProtocol.REVOKED_SINCE,
+        part.since());
   }
 
   /** Lets a primary lock its revoked users; empty if none is due, or none can do so now. */

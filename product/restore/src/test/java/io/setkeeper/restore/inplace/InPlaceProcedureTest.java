@@ -21,6 +21,7 @@ import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.repository.RestoreProtocol;
 import io.setkeeper.restore.Requests;
 import io.setkeeper.restore.common.LiveSource;
 import io.setkeeper.restore.common.RestoreResources;
@@ -68,7 +69,7 @@ class InPlaceProcedureTest {
   private final InPlaceClient client;
   private Instant now = TIME.plusSeconds(3600);
   private boolean anyNode;
-  @AutoClose private final Operation command = new Operation(this::procedure);
+  @AutoClose private Operation command = new Operation(this::procedure);
   private final RestoreResources resources = new RestoreResources(fixture.kube(), () -> now);
 
   InPlaceProcedureTest() {
@@ -240,7 +241,103 @@ class InPlaceProcedureTest {
 
     assertThat(((StepResult.Done) command.step()).summary())
         .map(StepReason::code)
-        .contains(InPlaceReason.ATTRIBUTES_REJECTED, InPlaceReason.CHANGE_STREAMS);
+        .contains(InPlaceReason.ATTRIBUTES_REJECTED, InPlaceReason.TOKENS_MAY_RESUME);
+  }
+
+  @Test
+  void theOplogsAreRestartedWhenAllMembersHaveStoppedAndThePodsGoBeforeTheSwitchContinues() {
+    stopWithPreparedOplogs();
+    long stopped = Instant.now().getEpochSecond();
+
+    assertThat(restartOplogs()).isInstanceOf(StepResult.Running.class);
+    assertThat(oplogStarts()).hasSize(3).containsOnly(oplogStarts().getFirst());
+    assertThat(oplogStarts().getFirst())
+        .as("by the API server's clock, although the command's is slow")
+        .isGreaterThan(stopped);
+    IntStream.range(0, 3).forEach(it -> oplogPod(it, 0));
+    var _ = restartOplogs();
+
+    assertThat(client.oplogs().progress()).isEqualTo(SwitchOplogs.Progress.DONE);
+    assertThat(oplogStarts()).isEmpty();
+    assertThat(state().phase()).isEqualTo(InPlacePhase.STOPPING);
+  }
+
+  @Test
+  void onlyTheOplogOfTheFirstMemberHoldsUpTheSwitch() {
+    stopWithPreparedOplogs();
+    var _ = restartOplogs();
+    IntStream.range(0, 3).forEach(it -> oplogPod(it, 1));
+
+    assertThat(((StepResult.Blocked) restartOplogs()).why().code())
+        .isEqualTo(InPlaceReason.OPLOG_NOT_RESTARTED);
+
+    oplogPod(0, 0);
+    assertThat(((StepResult.Applied) command.step()).what().code())
+        .isEqualTo(InPlaceReason.MEMBER_LEFT_BEHIND);
+  }
+
+  @Test
+  void afterAReversalTheOplogsGetALaterTimeAndHalfRestartedOnesNeverStart() {
+    stopWithPreparedOplogs();
+    var _ = restartOplogs();
+    long earlier = oplogStarts().getFirst();
+
+    reverse(InPlacePhase.RESERVING);
+    assertThat(run()).isEqualTo(StepResult.Blocked.refused(InPlaceReason.BACK_UNFINISHED.with()));
+
+    reverse(InPlacePhase.STOPPING);
+    assertSwitches(run());
+    var _ = restartOplogs();
+    assertThat(oplogStarts()).hasSize(3).allMatch(it -> it > earlier);
+  }
+
+  private void reverse(InPlacePhase phase) {
+    InPlaceState state = state();
+    client.keep(client.oplogs().reversed());
+    save(state.towards(Side.PREVIOUS, Epoch.NONE).in(phase));
+    command.close();
+    command = new Operation(this::procedure);
+  }
+
+  /** The members' PVCs are behind the fence, and no pod is left. */
+  private void stopWithPreparedOplogs() {
+    assertSwitches(stage("abc"));
+    InPlaceState state = state();
+    client.keep(SwitchOplogs.staged(List.of("db"), Map.of(), TIME.getEpochSecond()));
+    save(state);
+    Json.with(get(Kind.STATEFUL_SET, "db"), "spec").put("replicas", 0);
+    for (int i = 0; i < 3; i++) {
+      ObjectNode metadata = Json.with(get(PVC, "data-db-" + i), "metadata");
+      metadata.put("deletionTimestamp", now.toString());
+      metadata.putArray("finalizers").add("setkeeper.io/in-place-restore");
+    }
+  }
+
+  /** Runs the command until it waits, or has removed the pods. */
+  private StepResult restartOplogs() {
+    StepResult result;
+    do {
+      result = command.step();
+    } while (result instanceof StepResult.Applied it
+        && it.what().code() != InPlaceReason.STAGING_REMOVED);
+    var _ = state();
+    return result;
+  }
+
+  private List<Long> oplogStarts() {
+    return fixture.kube().list(Kind.STATEFUL_SET, "shop").stream()
+        .flatMap(it -> it.findParents("value").stream())
+        .filter(it -> Json.text(it, "name").equals(RestoreProtocol.OPLOG_START))
+        .map(it -> Long.valueOf(Json.text(it, "value")))
+        .toList();
+  }
+
+  private void oplogPod(int ordinal, int exitCode) {
+    fixture.create(
+        Kind.POD,
+        "shop",
+        "setkeeper-oplog-%s-0-%d-0".formatted(state().id(), ordinal),
+        "{'status': {%s}}".formatted(container("'terminated': {'exitCode': " + exitCode + "}")));
   }
 
   @Test

@@ -4,6 +4,7 @@ import com.mongodb.MongoException;
 import io.setkeeper.backup.disk.DataFiles;
 import io.setkeeper.backup.disk.DataOwner;
 import io.setkeeper.backup.mongod.CloneMongod;
+import io.setkeeper.backup.mongod.OplogRestart;
 import io.setkeeper.backup.mongod.Supervision;
 import io.setkeeper.backup.task.FailureReason;
 import io.setkeeper.mongodb.UserLock;
@@ -23,15 +24,26 @@ import java.util.function.Predicate;
 import org.bson.BsonDocument;
 
 /**
- * The container that locks users on a member's volume, before an in-place restore switches to it.
- * It changes no other document, and writes no oplog entry. The CLI repeats the locks on the
- * primary, so they reach the archive.
+ * The container that changes a member's volume before an in-place restore switches to it. It either
+ * restarts the oplog (see {@link OplogRestart}), or locks users. A lock writes no oplog entry. The
+ * CLI repeats the locks on the primary, so they reach the archive.
  */
-public record LockJob(BackupSettings settings, Path work, Consumer<String> out) {
+public record SwitchJob(BackupSettings settings, Path work, Consumer<String> out) {
+  /** Whether the variables ask for this job. */
+  public static boolean isWanted(BackupSettings settings) {
+    return settings.environment().containsKey(RestoreProtocol.REVOKED)
+        || settings.environment().containsKey(RestoreProtocol.OPLOG_START);
+  }
+
+  static OplogRestart oplog(BackupSettings settings, Consumer<String> out) {
+    return new OplogRestart(
+        settings.program(), settings.data(), settings.fileOptions(), Supervision.telling(out));
+  }
+
   /**
-   * Locks the users, unless the volume has no data.
+   * Changes the volume, unless it has no data.
    *
-   * @throws BackupFailure if they can't be locked
+   * @throws BackupFailure if it can't be changed
    */
   public void run() throws InterruptedException {
     if (!Files.exists(settings.data().resolve("WiredTiger.turtle"))) {
@@ -42,12 +54,17 @@ public record LockJob(BackupSettings settings, Path work, Consumer<String> out) 
         throw new BackupFailure("the data directory has links or a configuration of WiredTiger");
       }
       try {
-        lock();
+        String start = settings.value(RestoreProtocol.OPLOG_START, "");
+        if (start.isEmpty()) {
+          lock();
+        } else {
+          oplog(settings, out).run(Long.parseLong(start));
+        }
       } finally {
         DataOwner.of(settings).takeOver(settings.data());
       }
     } catch (IOException | MongoException e) {
-      throw new BackupFailure("the users can't be locked: " + FailureReason.of(e), e);
+      throw new BackupFailure("the volume can't be changed: " + FailureReason.of(e), e);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.setkeeper.restore.inplace;
 
 import io.setkeeper.core.keys.Labels;
+import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
@@ -23,58 +24,76 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The pods that lock revoked users on the spare volumes, while the members still run on the others.
- * So no member ever accepts these users. Each is a staging pod with a StatefulSet of its own,
- * because its PVCs exist already. Pure.
+ * The pods that change the spare volumes before the members start on them. Each is a staging pod
+ * with a StatefulSet of its own, because its PVCs exist already. Pure.
+ *
+ * @param purpose part of their names
+ * @param images those that replace the images of the members' init containers, by name
  */
-record LockingPods(InPlaceState state, Side side, ObservedRestore seen) {
+record SwitchPods(
+    String purpose,
+    InPlaceState state,
+    Side side,
+    ObservedRestore seen,
+    Map<String, String> images) {
   /** A switch may be the way out of an outage, so it waits no longer for a node or an image. */
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   /** The same for a pod that runs, and may wait for the repository. */
   private static final Duration WHILE_RUNNING = Duration.ofMinutes(10);
 
-  private static final String OWN = Labels.STAGING_PREFIX + "lock";
+  private static final String OWN = Labels.STAGING_PREFIX + "pod";
 
   /**
-   * The StatefulSets for the volumes of a replica set.
+   * The StatefulSets for the volumes of a replica set, beginning with its first member's.
    *
    * @param container the restoring container of a set
+   * @param task the variables that tell it what to do
    */
-  List<ObjectNode> statefulSets(SwitchUsers.Part part, Function<MongoSet, ObjectNode> container) {
+  List<ObjectNode> statefulSets(
+      String setName, Function<MongoSet, ObjectNode> container, Map<String, String> task) {
     MongoSet set =
-        seen.sets().stream().filter(it -> it.name().equals(part.set())).findFirst().orElseThrow();
-    ObjectNode lock = container.apply(set);
-    PodEditor.env(lock)
-        // Without an address, an earlier image fails instead of restoring.
-        .remove(Set.of(RestoreProtocol.HOSTS, BackupSettings.RESTORE_AS)::contains)
-        .put(PodEditor.variable(RestoreProtocol.REVOKED, String.join(",", part.revoked())))
-        .put(PodEditor.variable(RestoreProtocol.REVOKED_SINCE, part.since()));
+        seen.sets().stream().filter(it -> it.name().equals(setName)).findFirst().orElseThrow();
+    ObjectNode work = container.apply(set);
+    // Without an address, an earlier image fails instead of restoring.
+    PodEditor.env(work).remove(Set.of(RestoreProtocol.HOSTS, BackupSettings.RESTORE_AS)::contains);
+    task.forEach((name, value) -> PodEditor.env(work).put(PodEditor.variable(name, value)));
     List<ObjectNode> all = new ArrayList<>();
     pvcsByOrdinal(set)
         .forEach(
             (ordinal, pvcs) -> {
               String name =
-                  "setkeeper-lock-%s-%d-%s"
-                      .formatted(state.id(), seen.sets().indexOf(set), ordinal);
-              all.add(statefulSet(set, name, lock, pvcs));
+                  "setkeeper-%s-%s-%d-%d"
+                      .formatted(purpose, state.id(), seen.sets().indexOf(set), ordinal);
+              all.add(statefulSet(set, name, work, pvcs));
             });
     return all;
   }
 
+  /** Whether a pod can mount each of the volumes. */
+  boolean hasAllPvcs() {
+    return state.volumesOf(side).stream().allMatch(it -> pvcOf(it).isPresent());
+  }
+
+  private Optional<JsonNode> pvcOf(InPlaceState.Volume volume) {
+    return seen.pvcs().stream()
+        .filter(it -> state.owns(it) && !Json.terminating(it))
+        .filter(it -> seen.volumeOf(it).map(Json::name).equals(Optional.of(volume.name())))
+        .findFirst();
+  }
+
   /** The spare PVC of each member, for each claim template. */
-  private Map<String, Map<String, String>> pvcsByOrdinal(MongoSet set) {
-    Map<String, Map<String, String>> members = new TreeMap<>();
+  private Map<Integer, Map<String, String>> pvcsByOrdinal(MongoSet set) {
+    Map<Integer, Map<String, String>> members = new TreeMap<>();
     for (InPlaceState.Volume volume : state.volumesOf(side)) {
       String ordinal = volume.claim().substring(volume.claim().lastIndexOf('-') + 1);
       for (ObjectNode template : seen.statefulSet(set).claimTemplates()) {
         if (volume.claim().equals(String.join("-", Json.name(template), set.name(), ordinal))) {
-          seen.pvcs().stream()
-              .filter(it -> state.owns(it) && SwitchObjects.volumeName(it).equals(volume.name()))
-              .forEach(
+          pvcOf(volume)
+              .ifPresent(
                   pvc ->
                       members
-                          .computeIfAbsent(ordinal, _ -> new TreeMap<>())
+                          .computeIfAbsent(Integer.valueOf(ordinal), _ -> new TreeMap<>())
                           .put(Json.name(template), Json.name(pvc)));
         }
       }
@@ -83,10 +102,10 @@ record LockingPods(InPlaceState state, Side side, ObservedRestore seen) {
   }
 
   private ObjectNode statefulSet(
-      MongoSet set, String name, ObjectNode lock, Map<String, String> pvcs) {
+      MongoSet set, String name, ObjectNode work, Map<String, String> pvcs) {
     ObjectNode object =
         new StagingSet(set, seen.statefulSet(set).tree(), state)
-            .unsized(Optional.of(lock.deepCopy()));
+            .unsized(Optional.of(work.deepCopy()));
     Json.with(object, "metadata").put("name", name);
     Json.with(object, "spec")
         .put("replicas", 1)
@@ -94,6 +113,9 @@ record LockingPods(InPlaceState state, Side side, ObservedRestore seen) {
     Json.with(object, "spec", "selector", "matchLabels").put(OWN, name);
     PodEditor pod = PodEditor.of(object);
     pod.labels().put(OWN, name);
+    for (ObjectNode init : Fields.objects(pod.spec(), "initContainers")) {
+      init.put("image", images.getOrDefault(Json.text(init, "name"), Json.text(init, "image")));
+    }
     pvcs.forEach(
         (volume, pvc) ->
             pod.volumes()
@@ -104,9 +126,9 @@ record LockingPods(InPlaceState state, Side side, ObservedRestore seen) {
   }
 
   /** The creation of those StatefulSets that don't exist yet. */
-  Optional<InPlaceStep> create(List<ObjectNode> wanted) {
+  Optional<InPlaceStep> create(List<ObjectNode> wanted, StepReason what) {
     return InPlaceStep.of(
-        InPlaceReason.LOCKING_USERS.with(side.word()),
+        what,
         wanted.stream()
             .filter(it -> existing(it).isEmpty())
             .map(it -> new Write.Create(Kind.STATEFUL_SET, it)));
@@ -128,6 +150,13 @@ record LockingPods(InPlaceState state, Side side, ObservedRestore seen) {
             .flatMap(it -> existing(it).stream())
             .flatMap(it -> Fields.optional(it, "metadata", "creationTimestamp").stream())
             .allMatch(it -> Instant.parse(it).plus(limit).isBefore(now));
+  }
+
+  /** Why the first of these pods has not finished; empty if there is none. */
+  static Optional<StepReason> obstacle(List<RestoringPod> unfinished) {
+    return unfinished.stream()
+        .findFirst()
+        .map(it -> it.failure().or(it::unscheduled).orElseGet(it::stage));
   }
 
   private Optional<JsonNode> existing(ObjectNode statefulSet) {
