@@ -394,25 +394,28 @@ class RehearsalIT {
 
   private void assertScrubbed(ReferenceSet set, Pod member, BsonTimestamp before) {
     MongoClient administrator = set.members().mongods().client(member);
+    assertThat(administrator.getDatabase("shop").getCollection("people").countDocuments())
+        .isPositive();
     assertThat(PersonalData.find(administrator)).isEmpty();
     assertThat(PersonalData.readAt(administrator, before)).doesNotContain(PersonalData.MARKER);
+    // What is only in the cache would be in no file.
+    var _ = administrator.getDatabase("admin").runCommand(new Document("fsync", 1));
     assertThat(search(set, member, "/data/db")).containsExactly(PersonalData.KEPT);
   }
 
   /** Which of the two values the files in a directory of a member have. Its image has no grep. */
   private List<String> search(ReferenceSet set, Pod member, String path) {
-    return terminal
-        .run(
+    Run run =
+        terminal.run(
             "{ kubectl exec %s -c mongo --namespace=%s -- find %s -type f -exec cat {} + || true; } | grep -aoF -e %s -e %s | sort -u"
                 .formatted(
                     member.getMetadata().getName(),
                     set.members().namespace(),
                     path,
                     PersonalData.MARKER,
-                    PersonalData.KEPT))
-        .out()
-        .lines()
-        .toList();
+                    PersonalData.KEPT));
+    System.out.print(run.err());
+    return run.out().lines().toList();
   }
 
   private static Document read(ReferenceSet set, MongoCredential user) {
