@@ -8,7 +8,6 @@ import com.mongodb.client.model.Updates;
 import io.setkeeper.backup.mongod.ServerLauncher.Access;
 import io.setkeeper.backup.oplog.Entries;
 import io.setkeeper.core.backup.FileOptions;
-import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.repository.BackupFailure;
 import java.nio.file.Path;
@@ -64,34 +63,49 @@ public record OplogRestart(Path program, Path files, FileOptions options, Superv
   private static final List<String> UNSTABLE_CHECKPOINT =
       List.of("--setParameter=recoverFromOplogAsStandalone=true", Replay.KEEP_UNCOMMITTED);
 
+  /** Whether this release of mongod can restart an oplog. */
+  public boolean isPossible() {
+    return Versions.release(program).filter(OplogTrim::isPossible).isPresent();
+  }
+
   /**
    * Does the slow part while the old set still runs.
    *
    * @param restored the last restored entry
-   * @return the time of the oplog's last entry; empty if the oplog can't be restarted
+   * @return the second of the oplog's last entry; empty if a transaction is open
    */
-  public Optional<OpTime> prepare(OpTime restored) throws InterruptedException {
-    Optional<MongoVersion> release = Versions.release(program).filter(OplogTrim::isPossible);
-    if (release.isEmpty()) {
-      return Optional.empty();
-    }
-    OpTime end;
+  public Optional<Long> prepare(OpTime restored) throws InterruptedException {
+    new ShortOplog(program, files, supervision, options).make(Optional.of(restored));
+    Optional<Long> end;
     boolean isStable;
     try (CloneMongod alone = open()) {
-      if (alone.collection("config", "transactions").countDocuments(OplogTrim.OPEN) > 0) {
-        alone.stop();
-        return Optional.empty();
+      // The base backup may have the mark of an earlier restore.
+      alone.collection(LOCAL, MARK).deleteMany(Filters.empty());
+      if (alone.collection("config", "transactions").countDocuments(OplogTrim.OPEN) == 0) {
+        mark(alone, Entries.timestamp(restored), newest(alone).getTimestamp("ts"));
       }
-      new OplogTrim(alone).run(release.get(), files, Optional.of(Entries.timestamp(restored)));
-      end = Entries.position(newest(alone));
-      mark(alone, Entries.timestamp(restored), Entries.timestamp(end));
+      end = markedEnd(alone);
       isStable = isStable(alone);
       alone.stop();
     }
-    if (isStable) {
+    if (end.isPresent() && isStable) {
       takeUnstableCheckpoint();
     }
-    return Optional.of(end);
+    return end;
+  }
+
+  /** What {@link #prepare} has returned. */
+  public Optional<Long> prepared() throws InterruptedException {
+    try (CloneMongod alone = open()) {
+      Optional<Long> end = isStable(alone) ? Optional.empty() : markedEnd(alone);
+      alone.stop();
+      return end;
+    }
+  }
+
+  private static Optional<Long> markedEnd(CloneMongod alone) {
+    return Optional.ofNullable(alone.collection(LOCAL, MARK).find().first())
+        .map(it -> Integer.toUnsignedLong(it.getTimestamp(END).getTime()));
   }
 
   private void takeUnstableCheckpoint() throws InterruptedException {
@@ -114,7 +128,9 @@ public record OplogRestart(Path program, Path files, FileOptions options, Superv
     BsonTimestamp start = new BsonTimestamp((int) second, 1);
     try (CloneMongod alone = open()) {
       BsonDocument mark = alone.collection(LOCAL, MARK).find().first();
-      if (mark == null || isStable(alone)) {
+      if (mark == null
+          || isStable(alone)
+          || entries(alone).find(Filters.eq("ts", mark.get(COMMON))).first() == null) {
         throw new BackupFailure("the volume does not have the data that this restore has staged");
       }
       // These would make the next start read an entry that is gone, or drop the new ones.

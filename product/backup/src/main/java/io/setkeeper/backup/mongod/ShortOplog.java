@@ -41,10 +41,20 @@ public record ShortOplog(Path program, Path files, Supervision supervision, File
    */
   public void make() throws InterruptedException {
     make(Optional.empty());
+    if (Versions.release(program).filter(OplogTrim::isPossible).isEmpty()) {
+      return;
+    }
+    try {
+      for (String name : LEFT_OUT) {
+        FileTree.delete(files.resolve(name));
+      }
+    } catch (IOException e) {
+      throw new BackupFailure("the files in %s can't be changed: %s".formatted(files, e), e);
+    }
   }
 
   /**
-   * The same for restored files.
+   * The same for restored files. Their journal stays, because it may be a volume of its own.
    *
    * @param restored the last restored entry, which stays with all that follow it
    */
@@ -77,13 +87,6 @@ public record ShortOplog(Path program, Path files, Supervision supervision, File
         supervision.tell("The files keep their whole oplog: " + failure.get());
         again.stop();
       }
-    }
-    try {
-      for (String name : LEFT_OUT) {
-        FileTree.delete(files.resolve(name));
-      }
-    } catch (IOException e) {
-      throw new BackupFailure("the files in %s can't be changed: %s".formatted(files, e), e);
     }
   }
 

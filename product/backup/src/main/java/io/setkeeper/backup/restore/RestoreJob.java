@@ -74,6 +74,14 @@ public record RestoreJob(BackupSettings settings, Path work, Consumer<String> ou
           volume.ownFile().isPresent()
               ? "The volume has the data of this restore"
               : RestoreProtocol.HAS_DATA);
+      if (members.isStaging()) {
+        // The CLI reads this from the log, which the pod's predecessor has taken with it.
+        SwitchJob.oplog(settings, out)
+            .prepared()
+            .map(it -> RestoreProtocol.OPLOG_END + it)
+            .ifPresent(out);
+        DataOwner.of(settings).takeOver(settings.data());
+      }
     } else {
       fill(members, volume);
       if (settings.restored().isPresent()) {

@@ -4,6 +4,7 @@ import io.setkeeper.backup.disk.DiskSpace;
 import io.setkeeper.backup.mongod.ClusterRewrite;
 import io.setkeeper.backup.mongod.InitialSyncNeeded;
 import io.setkeeper.backup.mongod.MemberRecovery;
+import io.setkeeper.backup.mongod.OplogRestart;
 import io.setkeeper.backup.mongod.ReplayFailure;
 import io.setkeeper.backup.mongod.ReplayMode;
 import io.setkeeper.backup.mongod.Restoration;
@@ -205,11 +206,22 @@ record VolumeRestore(
       new JoinCheck(members).run(set.id(last), last, Duration.between(begun, Instant.now()));
     }
     if (members.isStaging()) {
-      out.accept("Preparing the oplog for the switch");
-      SwitchJob.oplog(settings, out)
-          .prepare(last)
-          .ifPresent(end -> out.accept(RestoreProtocol.OPLOG_END + end.seconds()));
+      prepareSwitch(last);
     }
+  }
+
+  /** The first member may have aborted a transaction that is open on the others. */
+  private void prepareSwitch(OpTime last) throws InterruptedException {
+    OplogRestart oplog = SwitchJob.oplog(settings, out);
+    if (!oplog.isPossible()) {
+      return;
+    }
+    out.accept("Preparing the oplog for the switch");
+    Optional<Long> end = oplog.prepare(last);
+    if (end.isEmpty() && !members.isFirst()) {
+      throw new InitialSyncNeeded("a transaction was open at the target time");
+    }
+    end.map(it -> RestoreProtocol.OPLOG_END + it).ifPresent(out);
   }
 
   private void checkSize(Repository repository, BaseBackup copy) throws InterruptedException {

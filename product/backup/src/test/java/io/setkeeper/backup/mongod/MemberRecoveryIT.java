@@ -104,6 +104,8 @@ class MemberRecoveryIT {
         restore(set, target, pod, Map.of("HOSTNAME", "s-" + pod, RestoreProtocol.STAGING, "7,9"));
       }
       assertThat(set.said()).filteredOn(it -> it.startsWith(RestoreProtocol.OPLOG_END)).hasSize(2);
+      restore(set, target, FIRST, Map.of("HOSTNAME", "s-" + FIRST, RestoreProtocol.STAGING, "7,9"));
+      assertThat(set.said().getLast()).as("of a new pod").startsWith(RestoreProtocol.OPLOG_END);
       var _ = set.insert("shop", "orders", "{_id: 'lost'}");
       BsonDocument idle =
           set.client()

@@ -44,6 +44,12 @@ final class InPlaceClient {
   /** The detail with the {@link InPlaceState}. Another format needs another name. */
   private static final String DETAIL = "inPlace1";
 
+  /**
+   * Its name while the restored oplogs are partly restarted. A CLI that knows nothing of that then
+   * refuses the state.
+   */
+  private static final String DETAIL_WITH_OPLOGS = "inPlace2";
+
   /** The detail with the {@link SwitchUsers}. Another format needs another name. */
   private static final String USERS = "users1";
 
@@ -94,7 +100,7 @@ final class InPlaceClient {
     return stored.map(
         map ->
             RestoreState.of(map)
-                .flatMap(it -> it.detail(DETAIL))
+                .flatMap(it -> it.detail(DETAIL).or(() -> it.detail(DETAIL_WITH_OPLOGS)))
                 .flatMap(it -> RestoreState.parse(it, InPlaceState.class))
                 .orElseThrow(
                     () -> new BlockedException(InPlaceReason.UNREADABLE.with(Json.name(map)))));
@@ -269,7 +275,7 @@ final class InPlaceClient {
     Map<String, String> details =
         new HashMap<>(
             Map.of(
-                DETAIL,
+                oplogs.isPartial() ? DETAIL_WITH_OPLOGS : DETAIL,
                 Json.MAPPER.writeValueAsString(state),
                 RestoreState.TARGET,
                 state.target().requested(),

@@ -16,6 +16,7 @@ import io.setkeeper.engine.ToleranceReader;
 import io.setkeeper.engine.wording.Wording;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.operations.backup.BackupProcedure;
 import io.setkeeper.operations.inventory.UnfinishedOperation;
@@ -341,7 +342,7 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
     }
     Optional<InPlaceStep> cleanup = new SpareVolumes(state, seen).removeStaging();
     if (cleanup.isPresent()) {
-      return client.perform(cleanup.get());
+      return performUnlessStuck(cleanup.get(), seen);
     }
     List<StepReason> warnings = new ArrayList<>(InPlacePlan.changedTemplates(goal(), state, seen));
     // Only a running pod can hand them out. The volumes stay, so a failure stops only --finish.
@@ -409,18 +410,30 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
   private StepResult moveVolumes(InPlaceState state, ObservedRestore seen) {
     servers.close();
     InPlaceStep step = new VolumeSwitch(state, seen).next();
+    if (step.what().code() != InPlaceReason.STOPPED) {
+      return performUnlessStuck(step, seen);
+    }
+    Optional<StepResult> restart = oplogs.whileStopped(state, seen);
+    if (restart.isPresent()) {
+      return restart.get();
+    }
+    return performUnlessStuck(new SpareVolumes(state, seen).removeStaging().orElse(step), seen);
+  }
+
+  private StepResult performUnlessStuck(InPlaceStep step, ObservedRestore seen) {
     Optional<StepReason> stuck = stuckPod(seen);
     if (step.what().code() == InPlaceReason.PODS_TERMINATING && stuck.isPresent()) {
       throw unhealthy(stuck.get());
-    }
-    if (step.what().code() == InPlaceReason.STOPPED) {
-      return oplogs.whileStopped(state, seen).orElseGet(() -> client.perform(step));
     }
     return client.perform(step);
   }
 
   private Optional<StepReason> stuckPod(ObservedRestore seen) {
-    return seen.podsOf(deployment.statefulSets())
+    return Stream.concat(
+            seen.podsOf(deployment.statefulSets()),
+            seen.pods().stream()
+                .filter(
+                    it -> id.equals(Optional.ofNullable(Meta.labels(it).get(InPlaceState.LABEL)))))
         .filter(this::isOverdue)
         .findFirst()
         .map(it -> InPlaceReason.POD_STUCK.with(Json.name(it), Json.text(it, "spec", "nodeName")));

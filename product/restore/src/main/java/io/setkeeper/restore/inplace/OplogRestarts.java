@@ -4,10 +4,13 @@ import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.restore.InPlacePhase;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.StepResult;
+import io.setkeeper.manifests.json.Json;
 import io.setkeeper.repository.RestoreProtocol;
 import io.setkeeper.restore.common.RestoringPod;
 import io.setkeeper.restore.inplace.InPlaceState.Side;
 import io.setkeeper.restore.inplace.SwitchOplogs.Progress;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,11 +19,22 @@ import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The steps that make old resume tokens fail after a switch: see {@link SwitchOplogs}. */
-record OplogRestarts(InPlaceClient client, Staging staging, InstantSource clock) {
+final class OplogRestarts {
+  private final InPlaceClient client;
+  private final Staging staging;
+  private final InstantSource clock;
+  private Optional<Instant> waitsSince = Optional.empty();
+
+  OplogRestarts(InPlaceClient client, Staging staging, InstantSource clock) {
+    this.client = client;
+    this.staging = staging;
+    this.clock = clock;
+  }
+
   /**
    * Records the beginning of a switch with the next save of the state.
    *
-   * @throws BlockedException if the restored data can't start yet
+   * @throws BlockedException if the restored data should not start yet
    */
   void beforeSwitch(InPlaceState state, Side goal, ObservedRestore seen) {
     SwitchOplogs oplogs = client.oplogs();
@@ -29,37 +43,43 @@ record OplogRestarts(InPlaceClient client, Staging staging, InstantSource clock)
       return;
     }
     // While the volumes move for the other data, no pod can mount the restored ones.
-    boolean lacksPvcs =
-        state.phase() == InPlacePhase.RESERVING
-            || state.phase() == InPlacePhase.BINDING
-            || !pods(state, seen).hasAllPvcs();
-    if (lacksPvcs && oplogs.progress() == Progress.INTERRUPTED) {
+    if (state.phase() != InPlacePhase.RESERVING && state.phase() != InPlacePhase.BINDING) {
+      return;
+    }
+    // If the way back is closed, the first member's data is whole, and the others can copy it.
+    if (oplogs.isPartial()
+        && state.volumesOf(Side.PREVIOUS).stream()
+            .allMatch(
+                it -> seen.volume(it.name()).filter(pv -> !Json.terminating(pv)).isPresent())) {
       throw new BlockedException(InPlaceReason.BACK_UNFINISHED.with());
     }
-    if (lacksPvcs) {
-      client.keep(oplogs.in(Progress.OMITTED));
-    }
+    client.keep(oplogs.in(Progress.OMITTED));
   }
 
-  /** The next step while all members are stopped; empty if the switch can continue. */
+  /** The next step while all members are stopped; empty if no pod has anything left to do. */
   Optional<StepResult> whileStopped(InPlaceState state, ObservedRestore seen) {
     SwitchOplogs oplogs = client.oplogs();
-    if (state.goal() == Side.RESTORED && oplogs.isWaiting()) {
-      client.keep(oplogs.runningAt(client.serverTime().orElseGet(clock::instant)));
-      return Optional.of(save(state, InPlaceReason.RESTARTING_OPLOGS.with()));
+    boolean isRunning = oplogs.progress() == Progress.RUNNING;
+    if (state.goal() != Side.RESTORED || !(oplogs.isWaiting() || isRunning)) {
+      return Optional.empty();
     }
-    if (oplogs.progress() == Progress.RUNNING) {
-      return Optional.of(run(state, seen, oplogs));
+    SwitchPods pods = new SwitchPods("oplog", state, Side.RESTORED, seen, oplogs.images());
+    if (!pods.hasAllPvcs()) {
+      client.keep(oplogs.in(Progress.OMITTED));
+      return Optional.of(save(state, InPlaceReason.TOKENS_MAY_RESUME.with()));
     }
-    return new SpareVolumes(state, seen).removeStaging().map(client::perform);
+    if (isRunning) {
+      return Optional.of(run(state, pods, oplogs));
+    }
+    client.keep(oplogs.runningAt(client.serverTime().orElseGet(clock::instant)));
+    return Optional.of(save(state, InPlaceReason.RESTARTING_OPLOGS.with()));
   }
 
   /**
    * Without the first member's new oplog, the others would be ahead of their primary. A further
    * member without one is only too stale, and has no vote.
    */
-  private StepResult run(InPlaceState state, ObservedRestore seen, SwitchOplogs oplogs) {
-    SwitchPods pods = pods(state, seen);
+  private StepResult run(InPlaceState state, SwitchPods pods, SwitchOplogs oplogs) {
     Map<String, String> task = Map.of(RestoreProtocol.OPLOG_START, Long.toString(oplogs.second()));
     List<ObjectNode> wanted = new ArrayList<>();
     List<ObjectNode> first = new ArrayList<>();
@@ -74,11 +94,15 @@ record OplogRestarts(InPlaceClient client, Staging staging, InstantSource clock)
       return client.perform(create.get());
     }
     List<RestoringPod> unfinished = pods.unfinished(wanted);
-    if (!unfinished.stream().allMatch(it -> pods.isStuck(it, wanted, clock.instant()))) {
+    waitsSince = waitsSince.or(() -> Optional.of(clock.instant()));
+    Duration waited = Duration.between(waitsSince.orElseThrow(), clock.instant());
+    if (!unfinished.stream().allMatch(it -> SwitchPods.isStuck(it, waited))) {
       return new StepResult.Running(List.of(), InPlaceProcedure.POLL_INTERVAL);
     }
     Optional<StepReason> obstacle = SwitchPods.obstacle(pods.unfinished(first));
     if (obstacle.isPresent()) {
+      // The next command creates them again, from a template that may have been corrected.
+      var _ = new SpareVolumes(state, pods.seen()).removeStaging().map(client::perform);
       return StepResult.Blocked.unhealthy(InPlaceReason.OPLOG_NOT_RESTARTED.with(obstacle.get()));
     }
     client.keep(oplogs.in(Progress.DONE));
@@ -87,10 +111,6 @@ record OplogRestarts(InPlaceClient client, Staging staging, InstantSource clock)
         SwitchPods.obstacle(unfinished)
             .map(InPlaceReason.MEMBER_LEFT_BEHIND::with)
             .orElse(InPlaceReason.OPLOGS_RESTARTED.with()));
-  }
-
-  private SwitchPods pods(InPlaceState state, ObservedRestore seen) {
-    return new SwitchPods("oplog", state, Side.RESTORED, seen, client.oplogs().images());
   }
 
   private StepResult save(InPlaceState state, StepReason what) {

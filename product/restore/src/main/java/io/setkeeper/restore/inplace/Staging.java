@@ -35,6 +35,7 @@ import io.setkeeper.restore.inplace.InPlaceState.Side;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -231,23 +232,28 @@ final class Staging {
   /** The oplogs that can be restarted, as the log of each set's first pod tells. */
   private static SwitchOplogs preparedOplogs(
       Map<MongoSet, List<String>> firstLogs, ObservedRestore seen, InPlaceState state) {
-    List<String> sets = new ArrayList<>();
-    long end = 0;
-    for (Map.Entry<MongoSet, List<String>> log : firstLogs.entrySet()) {
-      for (String line : log.getValue()) {
-        if (line.startsWith(RestoreProtocol.OPLOG_END)) {
-          sets.add(log.getKey().name());
-          end = Math.max(end, Long.parseLong(line.substring(RestoreProtocol.OPLOG_END.length())));
-        }
-      }
-    }
+    List<Long> ends =
+        firstLogs.values().stream()
+            .flatMap(List::stream)
+            .filter(it -> it.startsWith(RestoreProtocol.OPLOG_END))
+            .map(it -> Long.valueOf(it.substring(RestoreProtocol.OPLOG_END.length())))
+            .toList();
     Map<String, String> images = new HashMap<>();
-    seen.statefulSets().stream()
-        .filter(state::owns)
-        .flatMap(it -> PodTemplate.of(it).initContainers().stream())
-        .filter(it -> !it.isBackup())
-        .forEach(it -> images.put(it.name(), it.image()));
-    return SwitchOplogs.staged(sets, images, end);
+    for (MongoSet set : firstLogs.keySet()) {
+      List<String> usual =
+          PodTemplate.of(seen.statefulSet(set).tree()).initContainers().stream()
+              .map(Container::image)
+              .toList();
+      ObservedRestore.named(seen.statefulSets(), StagingSet.name(set, state)).stream()
+          .flatMap(it -> PodTemplate.of(it).initContainers().stream())
+          .filter(it -> !it.isBackup() && !usual.contains(it.image()))
+          .forEach(it -> images.put(it.name(), it.image()));
+    }
+    if (ends.isEmpty() || ends.size() < firstLogs.size()) {
+      return SwitchOplogs.staged(List.of(), images, 0);
+    }
+    List<String> sets = firstLogs.keySet().stream().map(MongoSet::name).toList();
+    return SwitchOplogs.staged(sets, images, Collections.max(ends));
   }
 
   /** A command without the credentials must not let the pods read the set's own repository. */

@@ -15,8 +15,8 @@ import java.util.Map;
  *
  * <p>The oplogs of members that have run end at different entries, and can't be restarted.
  *
- * @param sets the StatefulSets whose staging pods have prepared their oplogs
- * @param images that of each init container of those pods, which may differ from the members'
+ * @param sets the restored StatefulSets; none unless the staging pods have prepared all oplogs
+ * @param images those of their init containers that differ from the members', by name
  * @param second a time that no restored oplog exceeds; while {@code RUNNING}, their new start
  */
 record SwitchOplogs(List<String> sets, Map<String, String> images, long second, Progress progress) {
@@ -44,6 +44,11 @@ record SwitchOplogs(List<String> sets, Map<String, String> images, long second, 
   /** Whether the pods need a time. */
   boolean isWaiting() {
     return progress == Progress.DUE || progress == Progress.INTERRUPTED;
+  }
+
+  /** Whether only some of the members may have a new oplog. */
+  boolean isPartial() {
+    return progress == Progress.RUNNING || progress == Progress.INTERRUPTED;
   }
 
   SwitchOplogs runningAt(Instant now) {

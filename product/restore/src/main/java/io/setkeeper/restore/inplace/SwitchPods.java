@@ -12,7 +12,6 @@ import io.setkeeper.repository.RestoreProtocol;
 import io.setkeeper.restore.common.RestoringPod;
 import io.setkeeper.restore.inplace.InPlaceState.Side;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -113,6 +112,10 @@ record SwitchPods(
     Json.with(object, "spec", "selector", "matchLabels").put(OWN, name);
     PodEditor pod = PodEditor.of(object);
     pod.labels().put(OWN, name);
+    // The volume decides the place, and the members to which a rule refers may be gone.
+    if (pod.spec().path("affinity") instanceof ObjectNode affinity) {
+      affinity.remove("podAffinity");
+    }
     for (ObjectNode init : Fields.objects(pod.spec(), "initContainers")) {
       init.put("image", images.getOrDefault(Json.text(init, "name"), Json.text(init, "image")));
     }
@@ -142,14 +145,16 @@ record SwitchPods(
         .toList();
   }
 
-  /** Whether a pod has failed, or has not finished in time. */
-  boolean isStuck(RestoringPod pod, List<ObjectNode> wanted, Instant now) {
-    Duration limit = pod.isRunning() ? WHILE_RUNNING : PATIENCE;
-    return pod.failure().isPresent()
-        || wanted.stream()
-            .flatMap(it -> existing(it).stream())
-            .flatMap(it -> Fields.optional(it, "metadata", "creationTimestamp").stream())
-            .allMatch(it -> Instant.parse(it).plus(limit).isBefore(now));
+  /**
+   * Whether a pod has failed, or has not finished in time.
+   *
+   * @param waited for how long this command has waited for it
+   */
+  static boolean isStuck(RestoringPod pod, Duration waited) {
+    if (pod.isRunning()) {
+      return waited.compareTo(WHILE_RUNNING) > 0;
+    }
+    return pod.failure().isPresent() || waited.compareTo(PATIENCE) > 0;
   }
 
   /** Why the first of these pods has not finished; empty if there is none. */

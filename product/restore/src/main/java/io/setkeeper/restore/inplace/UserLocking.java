@@ -9,6 +9,8 @@ import io.setkeeper.repository.RestoreProtocol;
 import io.setkeeper.restore.common.RestoringPod;
 import io.setkeeper.restore.inplace.InPlaceState.Side;
 import io.setkeeper.restore.inplace.SwitchUsers.Progress;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +26,7 @@ final class UserLocking {
   private final Staging staging;
   private final InstantSource clock;
   private final List<StepReason> locked = new ArrayList<>();
+  private Optional<Instant> waitsSince = Optional.empty();
 
   UserLocking(
       MongoDeployment deployment,
@@ -116,7 +119,9 @@ final class UserLocking {
       return create.map(client::perform);
     }
     List<RestoringPod> unfinished = pods.unfinished(wanted);
-    if (!unfinished.stream().allMatch(it -> pods.isStuck(it, wanted, clock.instant()))) {
+    waitsSince = waitsSince.or(() -> Optional.of(clock.instant()));
+    Duration waited = Duration.between(waitsSince.orElseThrow(), clock.instant());
+    if (!unfinished.stream().allMatch(it -> SwitchPods.isStuck(it, waited))) {
       return Optional.of(new StepResult.Running(List.of(), InPlaceProcedure.POLL_INTERVAL));
     }
     client.keep(

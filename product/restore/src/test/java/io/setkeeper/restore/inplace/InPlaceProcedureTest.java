@@ -271,7 +271,11 @@ class InPlaceProcedureTest {
     assertThat(((StepResult.Blocked) restartOplogs()).why().code())
         .isEqualTo(InPlaceReason.OPLOG_NOT_RESTARTED);
 
+    assertThat(oplogStarts()).as("for a corrected template").isEmpty();
+
     oplogPod(0, 0);
+    assertThat(((StepResult.Applied) command.step()).what().code())
+        .isEqualTo(InPlaceReason.OPLOG_PODS_CREATED);
     assertThat(((StepResult.Applied) command.step()).what().code())
         .isEqualTo(InPlaceReason.MEMBER_LEFT_BEHIND);
   }
