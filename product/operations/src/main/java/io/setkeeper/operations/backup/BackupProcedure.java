@@ -12,6 +12,7 @@ import io.setkeeper.engine.Procedure;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.backup.BackupReport;
@@ -151,20 +152,25 @@ public final class BackupProcedure implements Procedure<List<JsonNode>> {
       if (backups(kube, set).isEmpty()) {
         throw new BlockedException(about(set, BackupReason.NO_BACKUPS.with()));
       }
-      if (set.replicas() == 0) {
+      if (replicas(set) == 0) {
         throw BlockedException.unhealthy(OperationReason.STOPPED.with(set.name()));
       }
       if (isTooSmall(set, report(set, pods))) {
-        StepReason why = BackupOutcome.notCopied(BackupReport.NO_SPARE_MEMBER, set.replicas());
+        StepReason why = BackupOutcome.notCopied(BackupReport.NO_SPARE_MEMBER, replicas(set));
         throw BlockedException.unhealthy(about(set, why));
       }
     }
     return sets;
   }
 
+  /** The caller may have started the set since it read the deployment. */
+  private int replicas(MongoSet set) {
+    return new StatefulSetObject(kube.find(set.ref()).orElseThrow(set::gone)).replicas();
+  }
+
   /** Whether no member can be locked, and no wait changes that. */
   private boolean isTooSmall(MongoSet set, BackupReport report) {
-    return set.replicas() < 3
+    return replicas(set) < 3
         && report.trouble().equals(BackupReport.NO_SPARE_MEMBER)
         && PodTemplate.of(kube.find(set.ref()).orElseThrow(set::gone)).containers().stream()
             .noneMatch(it -> it.hasVariable(PauseWritesSetting.VARIABLE));
@@ -247,7 +253,7 @@ public final class BackupProcedure implements Procedure<List<JsonNode>> {
       idleSince = report.progress().step().isEmpty() ? idleSince : now;
       last = report;
       StepResult outcome =
-          new BackupOutcome(time, set.replicas(), text())
+          new BackupOutcome(time, replicas(set), text())
               .of(report, Duration.between(idleSince, now));
       if (outcome instanceof StepResult.Waiting waiting) {
         await(waiting.what(), now);

@@ -98,6 +98,14 @@ class BackupProcedureTest {
   }
 
   @Test
+  void aSetThatWasStartedSinceItWasReadGetsItsBackup() {
+    MongoDeployment stopped = shardOf(0);
+    var _ = shardOf(3);
+
+    assertThat(step(begin(stopped))).startsWith("Requested");
+  }
+
+  @Test
   void aSetThatIsTooSmallIsRefusedAtOnceAndANewSetOfThreeIsAwaited() {
     ObjectNode pod = Meta.create("v1", "Pod", "prod", "shop-shard-0-0");
     Json.with(pod, "metadata", "annotations")

@@ -481,7 +481,11 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
         && deployment.replicaSets().stream()
             .allMatch(it -> BackupProcedure.backups(deployment.kube(), it).isPresent())) {
       BackupProcedure backup = new BackupProcedure(deployment, Duration.ZERO, clock);
-      var _ = backup.step(backup.read());
+      try {
+        var _ = backup.step(backup.read());
+      } catch (BlockedException _) {
+        // The switch is complete. status reports why this set makes no base backups.
+      }
     }
   }
 
