@@ -134,8 +134,8 @@ final class ClusterSet implements AutoCloseable {
     }
     String mongod = Harness.option(args, "--mongod-image", "setkeeper/mongod:8.0");
     List<HasMetadata> objects = new ArrayList<>();
-    try (Stream<Path> files = Files.list(output)) {
-      for (Path file : files.sorted().toList()) {
+    try (Stream<Path> files = Files.walk(output)) {
+      for (Path file : files.filter(it -> it.toString().endsWith(".yaml")).sorted().toList()) {
         String text =
             Files.readString(file)
                 .replaceAll("(?m)^(\\s*-?\\s*image:\\s*)mongo\\s*$", "$1" + mongod);

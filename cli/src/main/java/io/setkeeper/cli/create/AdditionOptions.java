@@ -1,6 +1,8 @@
 package io.setkeeper.cli.create;
 
 import io.setkeeper.engine.RandomSecrets;
+import io.setkeeper.manifests.model.Bundle;
+import io.setkeeper.manifests.rule.RequestedParameters;
 import io.setkeeper.manifests.rule.RequestedSettings;
 import io.setkeeper.manifests.rule.RequestedUser;
 import io.setkeeper.manifests.rule.Rule;
@@ -9,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import picocli.CommandLine.Option;
 
 /** The options with which {@code modernize} adds what {@code create} writes from the start. */
@@ -24,6 +27,13 @@ final class AdditionOptions {
       paramLabel = "NAME=VALUE",
       description = "Sets an environment variable of each mongod. It can be repeated.")
   private Map<String, String> env = Map.of();
+
+  @Option(
+      names = "--set-parameter",
+      paramLabel = "NAME=VALUE",
+      description =
+          "Sets a server parameter of each mongod. An empty VALUE removes it. It can be repeated.")
+  private Map<String, String> parameters = Map.of();
 
   @Option(names = "--cpu", paramLabel = "CORES", description = "Sets each mongod's CPU request.")
   private Optional<String> cpu = Optional.empty();
@@ -56,11 +66,19 @@ final class AdditionOptions {
   /**
    * The rules that the options ask for.
    *
+   * @param kept reads the Secrets that are kept apart from the manifests
    * @throws CommandException for a value that can't be used
    */
-  List<Rule> rules() {
+  List<Rule> rules(Supplier<Bundle> kept) {
     CreateCommand.checkPullSecrets(pullSecrets);
     MemberOptions.checkVariables(env);
+    parameters.forEach(
+        (name, value) ->
+            CreateCommand.require(
+                "--set-parameter",
+                name + "=" + value,
+                "[\\w.]+=[\\w.,:/+-]*",
+                "NAME=VALUE, with letters, digits and _.,:/+- in the value"));
     cpu.ifPresent(MemberOptions::checkCpu);
     if (user.isEmpty() && (database.isPresent() || roles.isPresent())) {
       throw new CommandException("--database and --roles need --user", "Add --user USER");
@@ -77,7 +95,8 @@ final class AdditionOptions {
     Optional<String> size = memory.map(it -> MemberOptions.memory(it).text());
     List<Rule> rules = new ArrayList<>();
     rules.add(Rule.withRouters(new RequestedSettings(pullSecrets, env, cpu, size)));
-    user.map(it -> new RequestedUser(it, RandomSecrets.password(), database, roles))
+    rules.add(Rule.each(new RequestedParameters(parameters)));
+    user.map(it -> new RequestedUser(it, RandomSecrets.password(), database, roles, kept.get()))
         .ifPresent(it -> rules.add(Rule.each(it)));
     return rules;
   }

@@ -1,6 +1,7 @@
 package io.setkeeper.cli.create;
 
 import io.setkeeper.authoring.checklist.Checklist;
+import io.setkeeper.authoring.files.GitFiles;
 import io.setkeeper.authoring.files.Kustomization;
 import io.setkeeper.authoring.files.SourceFile;
 import io.setkeeper.authoring.files.SourceReader;
@@ -87,6 +88,8 @@ public final class CheckCommand implements Callable<Integer> {
           "With --context and -o json: also lists the items of the checklist that are met or unknown.")
   private boolean listsAll;
 
+  private List<Diagnostic> inGit = List.of();
+
   @Override
   public Integer call() throws InterruptedException {
     if (runtime.isNamed() || (fixes && runtime.isCluster())) {
@@ -150,6 +153,7 @@ public final class CheckCommand implements Callable<Integer> {
       streams.err().println("Only the files are checked, without the kustomization. " + remedy);
     }
     Requirements.checkSets(objects);
+    inGit = GitFiles.findings(files, objects);
     return objects;
   }
 
@@ -157,7 +161,7 @@ public final class CheckCommand implements Callable<Integer> {
       Bundle objects, List<Diagnostic> others, Set<String> storageClasses) {
     Scope files =
         new Scope(objects, Set.of(), kubernetes.map(KubernetesVersion::parse), storageClasses);
-    return Stream.of(others, Checks.run(files), PrivilegeCheck.findings(objects))
+    return Stream.of(others, Checks.run(files), PrivilegeCheck.findings(objects), inGit)
         .flatMap(List::stream)
         .sorted(Comparator.comparing(Diagnostic::severity))
         .toList();

@@ -6,11 +6,11 @@ import io.setkeeper.authoring.create.ManifestDirectory;
 import io.setkeeper.authoring.files.Kustomization;
 import io.setkeeper.authoring.files.SourceFile;
 import io.setkeeper.authoring.files.SourceReader;
-import io.setkeeper.authoring.files.SourceWriter;
 import io.setkeeper.cli.option.ExitCode;
 import io.setkeeper.cli.option.Streams;
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.state.ExternalAccess;
+import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.modernize.Joined;
 import io.setkeeper.manifests.modernize.Modernizer;
@@ -88,8 +88,8 @@ public final class ModernizeCommand implements Callable<Integer> {
         SourceReader.read(paths).stream()
             .collect(Collectors.partitioningBy(file -> Kustomization.is(file.path())));
     List<SourceFile> manifests = read.getOrDefault(false, List.of());
-    List<Rule> requested = additions.rules();
     ModernizeOptions options = rules.options(false);
+    List<Rule> requested = additions.rules(() -> keptSecrets(manifests, options.namespace()));
     Result result =
         Modernizer.modernize(
             manifests.stream().map(SourceFile::source).toList(), options, requested);
@@ -114,6 +114,11 @@ public final class ModernizeCommand implements Callable<Integer> {
     Report.lines(withRemarks(result, manifests, added, written, warnings), report)
         .forEach(err::println);
     return result.findings().stream().anyMatch(Diagnostic::isError) ? ExitCode.FAULTY : ExitCode.OK;
+  }
+
+  private Bundle keptSecrets(List<SourceFile> manifests, String namespace) {
+    return SourceReader.objects(
+        SourceReader.read(ManifestDirectory.unreadSecrets(paths, manifests)), namespace);
   }
 
   /** The new files for monitoring, at the paths to which they are to be written. */
@@ -153,14 +158,14 @@ public final class ModernizeCommand implements Callable<Integer> {
   private List<Note> write(
       List<SourceFile> manifests, List<SourceFile> others, List<Source> texts, List<Source> added) {
     List<Note> notes = new ArrayList<>();
-    if (inPlace) {
-      notes.addAll(ManifestDirectory.replace(manifests, texts));
-    } else if (directory.isPresent()) {
-      SourceWriter.write(
-          directory.get(),
-          Stream.concat(manifests.stream(), others.stream()).toList(),
-          Stream.concat(texts.stream(), others.stream().map(SourceFile::source)).toList());
+    if (inPlace || directory.isPresent()) {
+      notes.addAll(
+          ManifestDirectory.save(
+              Stream.concat(manifests.stream(), others.stream()).toList(),
+              Stream.concat(texts.stream(), others.stream().map(SourceFile::source)).toList(),
+              directory));
     } else {
+      refuseNewSecrets(manifests, texts);
       streams.print(Joined.of(Stream.concat(texts.stream(), added.stream()).toList()));
       return notes;
     }
@@ -171,6 +176,17 @@ public final class ModernizeCommand implements Callable<Integer> {
       }
     }
     return notes;
+  }
+
+  /** The standard output may be a file that is committed. */
+  private static void refuseNewSecrets(List<SourceFile> manifests, List<Source> texts) {
+    for (int i = 0; i < texts.size(); i++) {
+      if (!ManifestDirectory.newSecrets(manifests.get(i).source(), texts.get(i)).isEmpty()) {
+        throw new CommandException(
+            "--backup and --user make a password, which is not printed with the manifests",
+            "Name files, and add --in-place or -o DIR. The password then goes into a file that Git ignores");
+      }
+    }
   }
 
   /** The result with notes on files whose encoding is a guess, and on those written. */

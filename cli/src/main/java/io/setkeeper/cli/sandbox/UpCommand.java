@@ -13,6 +13,7 @@ import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.connect.ChildProcess;
 import io.setkeeper.server.Dist;
 import io.setkeeper.server.Images;
+import io.setkeeper.server.RemoteBackups;
 import io.setkeeper.server.ServerProcess.Lifetime;
 import io.setkeeper.server.manifest.Manifests;
 import io.setkeeper.server.manifest.SandboxSecrets;
@@ -101,6 +102,13 @@ public final class UpCommand implements Callable<Integer>, CommandAfterDashes.Re
   private boolean gluster;
 
   @Option(
+      names = RemoteBackups.OPTION,
+      description =
+          "Lets the sandbox's sets use the repositories in their manifests, also on other"
+              + " machines. Never use it with those of production.")
+  private boolean remoteBackups;
+
+  @Option(
       names = "--timeout",
       paramLabel = "TIME",
       description = "How long to wait for a healthy replica set. The default is 120s.")
@@ -150,7 +158,11 @@ public final class UpCommand implements Callable<Integer>, CommandAfterDashes.Re
     sources.forEach(file -> file.warning().ifPresent(streams.err()::println));
     UpObjects objects =
         UpObjects.of(
-            Manifests.of(sources, container -> Images.canRun(dist, container), out()::println),
+            Manifests.of(
+                sources,
+                container -> Images.canRun(dist, container),
+                remoteBackups,
+                out()::println),
             !hasFiles && source.isEmpty(),
             deployment.size(),
             setup,
@@ -180,6 +192,9 @@ public final class UpCommand implements Callable<Integer>, CommandAfterDashes.Re
   }
 
   private UpWorkflow workflow(UpServer server, UpObjects objects) {
+    if (remoteBackups) {
+      RemoteBackups.of(server.process().state()).allow();
+    }
     return new UpWorkflow(server.process(), server.ours(), objects, timeout, verbose, out());
   }
 
@@ -207,6 +222,6 @@ public final class UpCommand implements Callable<Integer>, CommandAfterDashes.Re
     Kustomization.refuse(files, "Render it with -k "::concat);
     return files.isEmpty()
         ? SourceReader.read(List.of(dist.examples().toString()))
-        : SandboxSecrets.addTo(SourceReader.read(files), files, out()::println);
+        : SandboxSecrets.addTo(SourceReader.read(files), files, remoteBackups, out()::println);
   }
 }

@@ -205,7 +205,7 @@ class CreateCommandTest {
   private List<JsonNode> inSandbox(Path... paths) {
     List<String> names = Stream.of(paths).map(Path::toString).toList();
     return Manifests.of(
-            SandboxSecrets.addTo(SourceReader.read(names), names, _ -> {}),
+            SandboxSecrets.addTo(SourceReader.read(names), names, false, _ -> {}),
             _ -> true,
             line -> assertThat(line).doesNotContainIgnoringCase("warning"))
         .stream()

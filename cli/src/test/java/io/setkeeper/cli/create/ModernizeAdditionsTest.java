@@ -5,8 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.setkeeper.authoring.files.SourceReader;
 import io.setkeeper.cli.InProcess;
 import io.setkeeper.manifests.model.Item;
+import io.setkeeper.manifests.pod.BackupContainer;
+import io.setkeeper.remote.cluster.Manifest;
+import io.setkeeper.server.manifest.Manifests;
+import io.setkeeper.server.manifest.SandboxSecrets;
 import io.setkeeper.testkit.Run;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -97,6 +102,109 @@ class ModernizeAdditionsTest {
     assertThat(run("modernize --user=reports", "shop").err()).contains("Nothing to change");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"--in-place", "-o"})
+  void noFileThatGitWouldAddGetsAPasswordAndCheckNamesOneThatHas(String output) throws Exception {
+    git("init");
+    Files.copy(
+        Path.of("../deploy/manifests/statefulset.yaml"),
+        Files.createDirectory(directory.resolve("old")).resolve("set.yaml"));
+    String result = output.equals("-o") ? "new" : "old";
+    String target = output.equals("-o") ? " -o " + directory.resolve(result) : " --in-place";
+    String command = "modernize --backup=s3:s3.example.org/b --user=app";
+
+    assertThat(run(command, "old")).returns(2, Run::exitCode).returns("", Run::out);
+    run(command + target, "old").succeeded();
+
+    assertThat(git("grep --untracked -il password:")).isEmpty();
+    assertThat(objects(result + "/private"))
+        .containsOnlyKeys(
+            "Secret mongo-app", "Secret mongo-backup", "Secret mongo-backup-password");
+    String check = "check " + directory.resolve(result);
+    assertThat(run(check, result + "/private").out()).doesNotContain("Git");
+
+    Files.delete(directory.resolve(result + "/private/.gitignore"));
+    assertThat(run(check, result + "/private").out())
+        .contains("Secret mongo-app", "Secret mongo-backup-password", "Git does not ignore")
+        .doesNotContainPattern("Secret mongo-backup[ :]");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "s3:s3.example.org/b, false, false",
+    "s3:s3.example.org/b, true, true",
+    "/backups, false, true"
+  })
+  void aSandboxGetsOnlyLocalBackupsUnlessItIsAsked(String repository, boolean asks, boolean has)
+      throws IOException {
+    Files.copy(Path.of("../deploy/manifests/statefulset.yaml"), directory.resolve("set.yaml"));
+    run("modernize --in-place --backup=" + repository, "").succeeded();
+
+    for (List<String> names :
+        List.of(
+            List.of(directory.toString()), List.of(directory.toString(), directory + "/private"))) {
+      List<Manifest> objects =
+          Manifests.of(
+              SandboxSecrets.addTo(SourceReader.read(names), names, asks, _ -> {}),
+              _ -> true,
+              asks,
+              _ -> {});
+
+      assertThat(BackupContainer.in(objects.getLast().object()).isPresent()).isEqualTo(has);
+    }
+  }
+
+  private String git(String words) throws IOException {
+    Process git =
+        new ProcessBuilder(("git " + words).split(" ", -1)).directory(directory.toFile()).start();
+    return new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"net-app", "controller"})
+  void otherRolesForADeclaredUserAreRefusedWithItsSecret(String user) {
+    run("create net --roles=dbOwner --user=%s -o".formatted(user), "net").succeeded();
+    String command = "modernize --in-place --database=net --user=" + user;
+
+    assertThat(run(command + " --roles=dbOwner", "net").err()).contains("Nothing to change");
+    Run refused = run(command + " --roles=dbOwner,read@audit", "net");
+
+    assertThat(refused.exitCode()).isEqualTo(2);
+    assertThat(refused.err()).contains("Secret net-app declares", "kubectl patch secret net-app");
+  }
+
+  @Test
+  void aParameterIsAddedChangedAndRemoved() {
+    run("create shop --cert-manager -o", "shop").succeeded();
+    Map<String, JsonNode> before = objects("shop");
+    String command = "modernize --in-place --set-parameter=transactionLifetimeLimitSeconds=";
+
+    run(command + "120", "shop").succeeded();
+    run(command + "300", "shop").succeeded();
+
+    assertThat(objects("shop").toString())
+        .containsOnlyOnce("transactionLifetimeLimitSeconds")
+        .contains("--setParameter=transactionLifetimeLimitSeconds=300");
+    run(command, "shop").succeeded();
+    assertThat(objects("shop")).isEqualTo(before);
+  }
+
+  @Test
+  void aMemoryLimitBelowTheCacheIsRefusedAndFoundByCheck() throws IOException {
+    run("create shop --cert-manager --memory=16Gi -o", "shop").succeeded();
+    Path file = directory.resolve("shop/statefulset.yaml");
+    Files.writeString(
+        file,
+        Files.readString(file)
+            .replaceFirst("( +- )\"--bind_ip_all\"\n", "$0$1--wiredTigerCacheSizeGB=6\n"));
+    run("check", "shop").succeeded();
+
+    assertThat(run("modernize --in-place --memory=4Gi", "shop").err()).contains("cache of 6 GB");
+
+    Files.writeString(file, Files.readString(file).replace("16Gi", "4Gi"));
+    assertThat(run("check", "shop").out()).contains("cache of 6 GB does not fit");
+  }
+
   @Test
   void podsWithoutANetworkPolicyGetNoneForMonitoring() throws IOException {
     Files.writeString(
@@ -122,6 +230,7 @@ class ModernizeAdditionsTest {
     "--user=auth, whose name is in use",
     "--user=a --database=admin, reserved",
     "--cpu=lots, --cpu",
+    "--set-parameter=a=$(b), --set-parameter",
     "--memory=1Mi, --memory",
     "--image-pull-secret=A_B, --image-pull-secret",
     "--monitoring --no-monitoring, can't be combined"

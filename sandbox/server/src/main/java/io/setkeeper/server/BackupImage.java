@@ -23,7 +23,8 @@ import java.util.Optional;
  * @param mongod the program that reads copies of the members' files
  * @param others the programs for images of other releases
  */
-record BackupImage(List<String> command, Path mongod, Releases others) implements ImageLauncher {
+record BackupImage(List<String> command, Path mongod, Releases others, RemoteBackups remote)
+    implements ImageLauncher {
   private static final String NAME = "setkeeper/backup";
 
   BackupImage {
@@ -44,14 +45,7 @@ record BackupImage(List<String> command, Path mongod, Releases others) implement
 
     @Override
     public Launch launch(ContainerRequest request) {
-      return isInstallation(request)
-          ? nothing(request)
-          : new Launch(
-              Launch.Kind.NATIVE,
-              List.of("tail", "-f", "/dev/null"),
-              request.environment(),
-              List.of(request.directory()),
-              List.of("there are no backups: the stand-in has no oplog"));
+      return without(request, "the stand-in has no oplog");
     }
   }
 
@@ -74,7 +68,7 @@ record BackupImage(List<String> command, Path mongod, Releases others) implement
   public ImageLauncher of(Container container) {
     return others
         .program(container.image())
-        .<ImageLauncher>map(program -> new BackupImage(command, program.binary(), others))
+        .<ImageLauncher>map(program -> new BackupImage(command, program.binary(), others, remote))
         .orElse(this);
   }
 
@@ -82,6 +76,12 @@ record BackupImage(List<String> command, Path mongod, Releases others) implement
   public Launch launch(ContainerRequest request) {
     if (isInstallation(request) && !request.environment().containsKey(SidecarContract.SEED_UID)) {
       return nothing(request);
+    }
+    if (isLeftOut(request)) {
+      return without(
+          request,
+          "the repository is on another machine. To use it, run setkeeper up %s, and delete the pod"
+              .formatted(RemoteBackups.OPTION));
     }
     List<String> all = new ArrayList<>(command);
     all.addAll(request.args());
@@ -102,13 +102,31 @@ record BackupImage(List<String> command, Path mongod, Releases others) implement
 
   @Override
   public Optional<Archiver> archiver(ContainerRequest request) {
-    return request.args().isEmpty()
+    return request.args().isEmpty() && !isLeftOut(request)
         ? Optional.of(
             new Archiver(
                 request.directory().resolve(SetShutdown.FILE),
                 pods -> new SetShutdown(pods).text(),
                 request.directory().resolve(FinalArchiveResult.FILE)))
         : Optional.empty();
+  }
+
+  /** This covers objects from kubectl and Helm too. A restore reads what the user has named. */
+  private boolean isLeftOut(ContainerRequest request) {
+    return !request.args().equals(List.of("restore"))
+        && RemoteBackups.areIn(request.environment())
+        && !remote.areAllowed();
+  }
+
+  private static Launch without(ContainerRequest request, String why) {
+    return isInstallation(request)
+        ? nothing(request)
+        : new Launch(
+            Launch.Kind.NATIVE,
+            List.of("tail", "-f", "/dev/null"),
+            request.environment(),
+            List.of(request.directory()),
+            List.of("there are no backups: " + why));
   }
 
   /** Whether the container only copies the program, which is on this machine already. */

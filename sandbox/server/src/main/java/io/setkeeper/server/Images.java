@@ -97,11 +97,11 @@ public final class Images {
   /**
    * The images, with the given program as mongod.
    *
-   * @param others the programs for images of other releases
    * @param quickFailover whether mongod gets the parameters that the web UI's playground needs
    */
   public static List<ImageLauncher> of(
-      Dist dist, MongodProgram mongod, Releases others, boolean quickFailover) {
+      Dist dist, MongodProgram mongod, StateDirectory state, boolean quickFailover) {
+    Releases others = Releases.of(state);
     ImageLauncher mongo =
         switch (mongod) {
           case MongodProgram.StandIn() ->
@@ -122,13 +122,14 @@ public final class Images {
               copy,
               mongo,
               sidecar,
-              new BackupImage(dist.command(Dist.Program.BACKUP), binary, others));
+              new BackupImage(
+                  dist.command(Dist.Program.BACKUP), binary, others, RemoteBackups.of(state)));
     };
   }
 
   /** Whether a sandbox can run a container, whichever mongod it has. */
   public static boolean canRun(Dist dist, Container container) {
-    return of(dist, new MongodProgram.StandIn(), new Releases(Path.of("")), false).stream()
+    return of(dist, new MongodProgram.StandIn(), new StateDirectory(Path.of("")), false).stream()
         .anyMatch(image -> image.matches(container));
   }
 

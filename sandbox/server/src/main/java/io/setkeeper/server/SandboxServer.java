@@ -55,7 +55,7 @@ public final class SandboxServer {
         new SandboxSettings(
             state.path(),
             // A sandbox with an owner runs tests, which need mongod's tolerant defaults.
-            Images.of(dist, mongod, Releases.of(state), owner.isEmpty()),
+            Images.of(dist, mongod, state, owner.isEmpty()),
             GlusterStorage.of(state, gluster),
             Clock.systemUTC());
     try (ReplicaSetProxy proxies =

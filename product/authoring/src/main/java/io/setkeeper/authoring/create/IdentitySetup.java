@@ -79,7 +79,7 @@ public record IdentitySetup(
             .formatted(
                 repository.isEmpty() ? ". Replace BUCKET with its name" : "", commands.indent(2))
         + (identity instanceof CloudIdentity.Aws
-            ? "If the role exists, add the statement of $trust to its trust policy, and then run only put-role-policy.\n"
+            ? "If the role exists, add the subjects of $trust to the list in its trust policy, which has at most 2,048 characters by default. Then run only put-role-policy.\n"
             : "")
         + "This also trusts the namespace %s, for restores. Whoever can create it, or pods in it, can use the bucket.\n"
             .formatted(String.join(" and ", restores));

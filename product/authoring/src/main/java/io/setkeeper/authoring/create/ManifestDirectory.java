@@ -18,6 +18,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayDeque;
@@ -27,12 +28,14 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The directory that {@code create} writes.
+ * The directory that {@code create} or {@code modernize} writes.
  *
  * <p>The Secrets are one level down, where {@code kubectl apply -f DIRECTORY} does not look.
  * Applied again after a rotation, they would lock the sidecars and each restarted member out.
@@ -47,6 +50,15 @@ public record ManifestDirectory(Path path) {
     return path.resolve("private");
   }
 
+  private Stream<Path> privateFiles() {
+    boolean isOurs = Files.exists(privateDirectory().resolve(".gitignore"));
+    File[] files = privateDirectory().toFile().listFiles((_, name) -> name.endsWith(".yaml"));
+    return Stream.of(files == null ? new File[0] : files)
+        .map(File::toPath)
+        .filter(it -> Files.isRegularFile(it) && (isOurs || it.equals(secrets())))
+        .sorted();
+  }
+
   /** The files with Secrets that the named directories have, and that are not among those read. */
   public static List<String> unreadSecrets(List<String> names, List<SourceFile> read) {
     List<Path> known =
@@ -55,8 +67,8 @@ public record ManifestDirectory(Path path) {
             .map(it -> it.toAbsolutePath().normalize())
             .toList();
     return names.stream()
-        .map(name -> new ManifestDirectory(SourceReader.path(name)).secrets())
-        .filter(it -> Files.isRegularFile(it) && !known.contains(it.toAbsolutePath().normalize()))
+        .flatMap(name -> new ManifestDirectory(SourceReader.path(name)).privateFiles())
+        .filter(it -> !known.contains(it.toAbsolutePath().normalize()))
         .map(Path::toString)
         .toList();
   }
@@ -79,11 +91,7 @@ public record ManifestDirectory(Path path) {
   public void complete(SetFiles files) {
     Deque<Path> made = new ArrayDeque<>();
     try {
-      Files.createDirectories(path);
-      if (!Files.isDirectory(privateDirectory())) {
-        made.push(Files.createDirectory(privateDirectory(), mode("rwx------")));
-      }
-      writeUnlessSame(privateDirectory().resolve(".gitignore"), "*\n!.gitignore\n", made);
+      makePrivateDirectory(made);
       writeUnlessSame(secrets(), files.secrets(), made, mode("rw-------"));
       for (Source file : files.manifests()) {
         writeUnlessSame(path.resolve(file.name()), file.text(), made);
@@ -99,6 +107,14 @@ public record ManifestDirectory(Path path) {
           "Can't write into %s: %s".formatted(path, e),
           "Make it writable for you, or specify another directory: -o DIR");
     }
+  }
+
+  private void makePrivateDirectory(Deque<Path> made) throws IOException {
+    Files.createDirectories(path.toAbsolutePath());
+    if (!Files.isDirectory(privateDirectory())) {
+      made.push(Files.createDirectory(privateDirectory(), mode("rwx------")));
+    }
+    writeUnlessSame(privateDirectory().resolve(".gitignore"), "*\n!.gitignore\n", made);
   }
 
   /**
@@ -169,71 +185,81 @@ public record ManifestDirectory(Path path) {
   }
 
   /**
-   * Overwrites manifests, and moves their new Secrets into the private directory.
+   * Writes changed manifests, with their new Secrets in a private directory beside them.
    *
-   * @return what the user must do with those
+   * @param output the directory for the result; empty to overwrite the sources
+   * @return what the user must do with the Secrets
    * @throws CommandException if a file can't be written; then no file with Secrets is left
    */
-  public static List<Note> replace(List<SourceFile> sources, List<Source> texts) {
+  public static List<Note> save(
+      List<SourceFile> sources, List<Source> texts, Optional<Path> output) {
     Deque<Path> made = new ArrayDeque<>();
+    List<Note> notes = new ArrayList<>();
     try {
       List<Source> rest = new ArrayList<>();
       for (int i = 0; i < texts.size(); i++) {
-        rest.add(moveNewSecrets(sources.get(i), texts.get(i), made));
+        Path beside = sources.get(i).path().orElseThrow().resolveSibling("");
+        String text = texts.get(i).text();
+        for (Map.Entry<String, List<String>> secrets :
+            newSecrets(sources.get(i).source(), texts.get(i)).entrySet()) {
+          notes.add(
+              new ManifestDirectory(output.orElse(beside))
+                  .addPrivate(secrets.getKey(), String.join("", secrets.getValue()), made));
+          for (String secret : secrets.getValue()) {
+            text = text.replace(secret, "");
+          }
+        }
+        rest.add(new Source(texts.get(i).name(), text));
       }
-      SourceWriter.replace(sources, rest);
+      output.ifPresentOrElse(
+          it -> SourceWriter.write(it, sources, rest), () -> SourceWriter.replace(sources, rest));
     } catch (CommandException e) {
       made.stream().map(Path::toFile).forEach(File::delete);
       throw e;
     }
-    return made.stream()
-        .map(Path::toString)
-        .map(
-            file ->
-                new Note(
-                    file,
-                    "new Secrets",
-                    "before you apply the manifests, run kubectl create -f " + ShellWord.of(file)))
-        .toList();
+    return notes.stream().distinct().toList();
   }
 
   /**
-   * Keeps the Secrets that {@code modernize} has added out of the files to commit. A file in any
-   * other directory keeps them.
-   *
-   * @param made receives the files that have them now
-   * @return the text without them
+   * The texts of the Secrets with data that {@code modernize} has added, by the name of their file.
    */
-  private static Source moveNewSecrets(SourceFile before, Source after, Deque<Path> made) {
-    ManifestDirectory directory =
-        new ManifestDirectory(before.path().orElseThrow().resolveSibling(""));
-    if (!Files.exists(directory.privateDirectory().resolve(".gitignore"))) {
-      return after;
-    }
+  public static Map<String, List<String>> newSecrets(Source before, Source after) {
+    Function<ObjectText, String> key = it -> Json.namespace(it.tree()) + "/" + Json.name(it.tree());
+    List<String> old = secretsOf(before).map(key).toList();
     Map<String, List<String>> added = new TreeMap<>();
-    for (ObjectText it : ParsedFile.of(after.name(), after.text()).objects()) {
-      boolean isOfBackup = it.text().contains("RESTIC_");
-      if (it.kind().equals("Secret")
-          && it.tree().has("stringData")
-          && (isOfBackup || Json.has(it.tree(), "stringData", "roles"))
-          && !before.source().text().contains(it.text())) {
-        String name = isOfBackup ? "backup" : Json.name(it.tree());
+    for (ObjectText it : secretsOf(after).toList()) {
+      if (it.tree().has("stringData") && !old.contains(key.apply(it))) {
+        String name = it.text().contains("RESTIC_") ? "backup" : Json.name(it.tree());
         added.computeIfAbsent(name + ".yaml", _ -> new ArrayList<>()).add(it.text());
       }
     }
-    String rest = after.text();
-    for (Map.Entry<String, List<String>> secrets : added.entrySet()) {
-      Path file = directory.privateDirectory().resolve(secrets.getKey());
-      try {
-        write(file, String.join("", secrets.getValue()), made, mode("rw-------"));
-      } catch (IOException e) {
-        throw new CommandException(
-            "Can't create %s: %s".formatted(file, e),
-            "If it has these Secrets, name it beside the directory");
+    return added;
+  }
+
+  private static Stream<ObjectText> secretsOf(Source file) {
+    return ParsedFile.of(file.name(), file.text()).objects().stream()
+        .filter(it -> it.kind().equals("Secret"));
+  }
+
+  /** Several sets of one directory share a file. */
+  private Note addPrivate(String name, String secrets, Deque<Path> made) {
+    Path file = privateDirectory().resolve(name);
+    try {
+      makePrivateDirectory(made);
+      if (made.contains(file)) {
+        Files.writeString(file, secrets, StandardOpenOption.APPEND);
+      } else {
+        write(file, secrets, made, mode("rw-------"));
       }
-      rest = secrets.getValue().stream().reduce(rest, (text, secret) -> text.replace(secret, ""));
+    } catch (IOException e) {
+      throw new CommandException(
+          "Can't create %s: %s".formatted(file, e),
+          "If it has these Secrets, name it beside the directory. Otherwise, rename what is in the way");
     }
-    return new Source(after.name(), rest);
+    return new Note(
+        file.toString(),
+        "new Secrets",
+        "before you apply the manifests, run kubectl create -f " + ShellWord.of(file.toString()));
   }
 
   /**

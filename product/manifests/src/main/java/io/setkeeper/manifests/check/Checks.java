@@ -44,6 +44,7 @@ public final class Checks {
           new PodSecurityCheck(),
           new MaintenanceCheck(),
           new OplogCheck(),
+          new CacheCheck(),
           new DelayCheck(),
           new ClusterPartsCheck(),
           new ClusterRoleCheck(),

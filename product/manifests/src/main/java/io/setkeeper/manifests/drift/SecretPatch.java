@@ -31,6 +31,9 @@ public final class SecretPatch {
   private static final Pattern DUMMY =
       Pattern.compile("(?i)|(change|replace)[-_ ]?(me|it|this)|todo|placeholder|x{3,}");
 
+  private static final Pattern CREDENTIAL =
+      Pattern.compile("(?i).*(password|secret|token|key|sas|credentials|uri|\\.pem|\\.json)");
+
   private SecretPatch() {}
 
   /** The names of the Secrets that have an aspect of a live StatefulSet. */
@@ -82,6 +85,16 @@ public final class SecretPatch {
                 Fields.strings(declared, "stringData").values().stream())
             .map(String::strip)
             .anyMatch(PLACEHOLDER.asMatchPredicate());
+  }
+
+  /** Whether a manifest has a real password or key in clear. */
+  public static boolean hasCredentials(JsonNode declared) {
+    SecretData data = new SecretData(declared);
+    return !isConcealed(declared)
+        && data.keys().stream()
+            .filter(CREDENTIAL.asMatchPredicate())
+            .flatMap(it -> data.text(it).stream())
+            .anyMatch(it -> !DUMMY.matcher(it.strip()).matches());
   }
 
   /** Whether a patch would put credentials where a manifest has a dummy value, or none. */

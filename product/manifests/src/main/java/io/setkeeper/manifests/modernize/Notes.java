@@ -133,7 +133,7 @@ final class Notes {
                     set.item(),
                     hadOne
                         ? "it has backups already, so --backup changes nothing"
-                        : "the password of its backups is in the Secret %1$s-password. Nobody can read them without it: keep a copy outside the cluster, and don't commit the file. Add the credentials of the storage to the Secret %1$s"
+                        : "the password of its backups is in the Secret %1$s-password. Nobody can read them without it: keep a copy outside the cluster. Add the credentials of the storage to the Secret %1$s"
                             .formatted(set.backupSecret())));
   }
 

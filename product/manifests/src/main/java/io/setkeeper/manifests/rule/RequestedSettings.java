@@ -1,6 +1,7 @@
 package io.setkeeper.manifests.rule;
 
 import io.setkeeper.core.sharding.ClusterRole;
+import io.setkeeper.manifests.UnusableManifest;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.DeclaredSet;
@@ -38,6 +39,13 @@ public record RequestedSettings(
 
   @Override
   public Stream<Step> due(DeclaredSet set, Bundle bundle, ModernizeOptions options) {
+    Optional<String> cache = memory.flatMap(set.member()::cacheAbove);
+    if (cache.isPresent()) {
+      throw new UnusableManifest(
+          "--memory %s has no room for the cache of %s GB of %s"
+              .formatted(memory.orElseThrow(), cache.get(), set.item()),
+          "Lower or remove --wiredTigerCacheSizeGB in %s first".formatted(set.item().file()));
+    }
     return Stream.of(
             PodEditor.step(
                 set,

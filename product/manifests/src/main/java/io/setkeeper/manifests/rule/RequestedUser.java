@@ -9,11 +9,13 @@ import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.DeclaredSet;
+import io.setkeeper.manifests.model.Item;
 import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.model.Step;
 import io.setkeeper.manifests.pod.PodReferences;
 import io.setkeeper.manifests.text.Edit;
 import io.setkeeper.manifests.text.TreeDiff;
+import io.setkeeper.manifests.users.SecretData;
 import io.setkeeper.manifests.users.UserObjects;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,13 +30,14 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The rule that declares an application's user, with a new Secret. {@link UserPermissions} adds the
- * rest. A user that is declared already keeps its Secret.
+ * rest. A user that is declared already keeps its Secret, so other roles are refused.
  *
  * @param database by default, the name of the set or sharded cluster
  * @param roles by default, those of {@link #defaultRoles}
+ * @param kept the Secrets that are kept apart from the manifests
  */
 public record RequestedUser(
-    String user, String password, Optional<String> database, Optional<String> roles)
+    String user, String password, Optional<String> database, Optional<String> roles, Bundle kept)
     implements Rule.OfSet {
   /** The roles of an application, unless its owner names others. */
   public static String defaultRoles(boolean isSharded) {
@@ -50,8 +53,17 @@ public record RequestedUser(
     List<String> declared =
         UserAnnotations.of(Fields.strings(before, "metadata", "annotations"))
             .secrets(Principal.Kind.USER);
-    if (set.is(ClusterRole.SHARD) || declared.contains(secret)) {
+    if (set.is(ClusterRole.SHARD)) {
       return Stream.empty();
+    }
+    for (String name : declared) {
+      Optional<Item> found =
+          bundle.find("Secret", name, set.item()).or(() -> kept.find("Secret", name, set.item()));
+      Optional<SecretData> data = found.map(it -> new SecretData(it.tree()));
+      if (name.equals(secret) || data.filter(this::isThisUser).isPresent()) {
+        requireSame(name, data);
+        return Stream.empty();
+      }
     }
     if (bundle.find("Secret", secret, set.item()).isPresent()
         || new PodReferences(set.pod()).all().anyMatch(it -> it.name().equals(secret))
@@ -82,6 +94,30 @@ public record RequestedUser(
             edits,
             "declares the user %s in the Secret %s".formatted(user, secret),
             "requested with --user",
-            Optional.of("Secret %s (it has a password, so don't commit it)".formatted(secret))));
+            Optional.of("Secret " + secret)));
+  }
+
+  private boolean isThisUser(SecretData data) {
+    return data.text("username").equals(Optional.of(user))
+        && (database.isEmpty() || data.text("database").equals(database));
+  }
+
+  /**
+   * Only the live Secret counts, because a rotation changes it and its file is not applied again.
+   */
+  private void requireSame(String secret, Optional<SecretData> data) {
+    if (database.isPresent() && !data.flatMap(it -> it.text("database")).equals(database)) {
+      throw new UnusableManifest(
+          "The Secret %s declares the user %s already, so --database can't take effect"
+              .formatted(secret, user),
+          "Omit --database, or choose another name: --user USER");
+    }
+    if (roles.isPresent() && !data.flatMap(it -> it.text("roles")).equals(roles)) {
+      throw new UnusableManifest(
+          "The Secret %s declares the user %s already, so --roles can't take effect"
+              .formatted(secret, user),
+          "Change the roles in its file, and run: kubectl patch secret %s --type=merge -p '{\"stringData\":{\"roles\":\"%s\"}}' -n NAMESPACE"
+              .formatted(secret, roles.get()));
+    }
   }
 }

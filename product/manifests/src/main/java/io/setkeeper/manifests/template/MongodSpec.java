@@ -5,6 +5,7 @@ import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Quantity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -129,6 +130,14 @@ public record MongodSpec(
                 has("--shardsvr")
                     ? SHARD_PORT
                     : has("--configsvr") ? CONFIG_SERVER_PORT : HostPort.DEFAULT_PORT);
+  }
+
+  /** The cache size in GB that the options set, if it is not smaller than a memory limit. */
+  public Optional<String> cacheAbove(String limit) {
+    double gigabytes =
+        Quantity.parse(limit).map(it -> it.bytes() / (double) (1L << 30)).orElse(Double.MAX_VALUE);
+    return value("--wiredTigerCacheSizeGB")
+        .filter(it -> it.matches("\\d+(\\.\\d+)?") && Double.parseDouble(it) >= gigabytes);
   }
 
   /** How it uses TLS. */

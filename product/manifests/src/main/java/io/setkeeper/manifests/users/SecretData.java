@@ -24,7 +24,7 @@ public final class SecretData {
   }
 
   /** The keys of all entries, sorted. */
-  List<String> keys() {
+  public List<String> keys() {
     return Stream.of("data", "stringData")
         .flatMap(field -> secret.path(field).propertyNames().stream())
         .distinct()

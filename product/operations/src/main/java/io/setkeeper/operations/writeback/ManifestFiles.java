@@ -1,6 +1,7 @@
 package io.setkeeper.operations.writeback;
 
 import io.setkeeper.authoring.create.ManifestDirectory;
+import io.setkeeper.authoring.files.GitFiles;
 import io.setkeeper.authoring.files.Kustomization;
 import io.setkeeper.authoring.files.SourceFile;
 import io.setkeeper.authoring.files.SourceReader;
@@ -25,8 +26,10 @@ import io.setkeeper.manifests.text.ObjectText;
 import io.setkeeper.manifests.text.ParsedFile;
 import io.setkeeper.remote.CommandException;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
@@ -38,6 +41,7 @@ public final class ManifestFiles {
   private final List<SourceFile> sources;
   private final String namespace;
   private final List<ParsedFile> files;
+  private final Set<String> withheld = new LinkedHashSet<>();
 
   private ManifestFiles(List<SourceFile> read, String namespace) {
     this.sources = read.stream().filter(it -> !Kustomization.is(it.path())).toList();
@@ -90,11 +94,25 @@ public final class ManifestFiles {
   public void copy(Aspect aspect, JsonNode statefulSet, LiveNamespace live) {
     Drift.of(aspect, objects(), statefulSet, live).stream()
         .filter(Drift::isWritable)
-        .filter(it -> !breaksBase(it))
+        .filter(it -> !breaksBase(it) && !leaks(it))
         .forEach(it -> apply(it.item(), it.patch()));
     if (aspect == Aspect.JOIN) {
       JoinObjects.obsolete(objects(), statefulSet).forEach(this::remove);
     }
+  }
+
+  /** Whether a change would put new credentials into Git. It is then noted for {@link #write}. */
+  private boolean leaks(Drift drift) {
+    Item item = drift.item();
+    if (!item.is("Secret")
+        || !drift.patch().changes()
+        || !GitFiles.wouldAdd(sources.get(item.fileIndex()))) {
+      return false;
+    }
+    withheld.add(
+        "Did not update %s, because Git does not ignore %s. Remove the Secret from that file, or an apply undoes the change"
+            .formatted(item, item.file()));
+    return true;
   }
 
   /** Whether a document is only a part of a StatefulSet, as in a Kustomize overlay. */
@@ -153,6 +171,7 @@ public final class ManifestFiles {
     }
     SourceWriter.replace(
         sources, files.stream().map(it -> new Source(it.name(), it.text())).toList());
+    lines.addAll(withheld);
     return lines;
   }
 

@@ -49,6 +49,13 @@ public record RepositoryAddress(String text) {
         : Optional.of(Path.of(text.replaceFirst("^local:", "")));
   }
 
+  /** Whether it is a directory, or a server on loopback. */
+  public boolean isOnThisMachine() {
+    return directory().isPresent()
+        || text.matches(
+            "(s3|rest):(https?://)?([^/]*@)?(127(\\.\\d+){3}|localhost|\\[::1])(:\\d+)?(/.*)?");
+  }
+
   /** Whether restic reaches it over a network, without another program. */
   public boolean isReachedByResticAlone() {
     return directory().isEmpty() && !List.of("sftp", "rclone").contains(kind());

@@ -44,6 +44,7 @@ public final class LatencyWriter implements AutoCloseable {
   public record Report(List<Write> writes, long acknowledged, Duration waiting, String error) {}
 
   private final MongoClient client;
+  private final ProcessHandle sandbox;
   private final List<Write> writes = new CopyOnWriteArrayList<>();
   private final AtomicLong acknowledged = new AtomicLong();
   private volatile Optional<Instant> begun = Optional.empty();
@@ -51,15 +52,24 @@ public final class LatencyWriter implements AutoCloseable {
   private volatile String error = "";
   private volatile boolean isClosed;
 
-  private LatencyWriter(String uri) {
+  private LatencyWriter(String uri, ProcessHandle sandbox) {
+    this.sandbox = sandbox;
     client = MongoClients.create(uri + "&appName=setkeeper-playground&timeoutMS=" + ATTEMPT_MILLIS);
   }
 
-  /** Starts a writer with a connection string that has options. */
-  public static LatencyWriter start(String uri) {
-    LatencyWriter writer = new LatencyWriter(uri);
+  /**
+   * Starts a writer with a connection string that has options.
+   *
+   * @param sandbox the writer ends with it, because a port forward to any set may get its ports
+   */
+  public static LatencyWriter start(String uri, ProcessHandle sandbox) {
+    LatencyWriter writer = new LatencyWriter(uri, sandbox);
     Thread.ofVirtual().name("writer").start(writer::run);
     return writer;
+  }
+
+  boolean isRunning() {
+    return !isClosed && sandbox.isAlive();
   }
 
   public Report report(Instant now) {
@@ -71,7 +81,7 @@ public final class LatencyWriter implements AutoCloseable {
 
   private void run() {
     try (client) {
-      while (!isClosed) {
+      while (isRunning()) {
         if (asked.plus(UNWATCHED).isAfter(Instant.now())) {
           attempt();
         } else {

@@ -33,12 +33,14 @@ import tools.jackson.databind.node.ObjectNode;
  * reverts their timeouts.
  */
 public final class SandboxPlayground implements WebApi.Playground {
+  private final StateDirectory directory;
   private final Site sandbox;
   private final Map<Ref, Faults> faults = new ConcurrentHashMap<>();
   private final Map<Ref, LatencyWriter> writers = new ConcurrentHashMap<>();
   private final Map<Ref, MongoSet> shortened = new ConcurrentHashMap<>();
 
-  private SandboxPlayground(Site sandbox) {
+  private SandboxPlayground(StateDirectory directory, Site sandbox) {
+    this.directory = directory;
     this.sandbox = sandbox;
   }
 
@@ -51,11 +53,12 @@ public final class SandboxPlayground implements WebApi.Playground {
         };
     Site site =
         Site.of("Sandbox", new SandboxTarget(directory, Environment.ofProcess()), open, settings);
-    return WebApi.ofSandbox(site, new SandboxPlayground(site));
+    return WebApi.ofSandbox(site, new SandboxPlayground(directory, site));
   }
 
   @Override
   public ObjectNode state(Ref set, Instant now) {
+    writers.values().removeIf(it -> !it.isRunning());
     return json(
         now,
         Optional.ofNullable(faults.get(set)).map(Faults::frozen).orElse(List.of()),
@@ -114,7 +117,8 @@ public final class SandboxPlayground implements WebApi.Playground {
       case "reconnect" -> "Reconnected %s. It catches up.".formatted(apply(pods::thaw, query));
       case "scale" -> scale(at, set, query.get("replicas"));
       case "start-writer" -> {
-        writers.computeIfAbsent(set.ref(), _ -> LatencyWriter.start(uri(at, set)));
+        ProcessHandle server = ServerProcess.require(directory).process();
+        writers.computeIfAbsent(set.ref(), _ -> LatencyWriter.start(uri(at, set), server));
         yield "The writer is running. Now kill the primary.";
       }
       case "stop-writer" -> {

@@ -27,6 +27,9 @@ import io.setkeeper.mongodb.tls.CertificateText;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.repository.restic.RepositoryVariables;
+import io.setkeeper.server.RemoteBackups;
+import io.setkeeper.status.backup.BackupVariables;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -61,13 +64,15 @@ public final class Manifests {
           "loadBalancerSourceRanges");
 
   private final Predicate<Container> runs;
+  private final boolean keepsBackups;
   private final Consumer<String> out;
   private final List<Manifest> taken = new ArrayList<>();
   private final List<String> leftOut = new ArrayList<>();
   private Optional<CertificateAuthority> authority = Optional.empty();
 
-  private Manifests(Predicate<Container> runs, Consumer<String> out) {
+  private Manifests(Predicate<Container> runs, boolean keepsBackups, Consumer<String> out) {
     this.runs = runs;
+    this.keepsBackups = keepsBackups;
     this.out = out;
   }
 
@@ -81,7 +86,16 @@ public final class Manifests {
    */
   public static List<Manifest> of(
       List<SourceFile> files, Predicate<Container> runs, Consumer<String> out) {
-    Manifests manifests = new Manifests(runs, out);
+    return of(files, runs, false, out);
+  }
+
+  /** The same, and with {@code keepsBackups} also for repositories on other machines. */
+  public static List<Manifest> of(
+      List<SourceFile> files,
+      Predicate<Container> runs,
+      boolean keepsBackups,
+      Consumer<String> out) {
+    Manifests manifests = new Manifests(runs, keepsBackups, out);
     Bundle bundle = new Bundle(files.stream().map(manifests::parsed).toList(), DEFAULT_NAMESPACE);
     SandboxChecks.run(bundle, out);
     bundle.items().forEach(item -> manifests.add(item, bundle));
@@ -132,7 +146,7 @@ public final class Manifests {
     }
     Ref.of(item.tree(), DEFAULT_NAMESPACE)
         .ifPresentOrElse(
-            ref -> add(new Manifest(item.file(), ref, object(item))),
+            ref -> add(new Manifest(item.file(), ref, object(item, bundle))),
             () -> {
               checkVersion(item);
               leftOut.add(item.toString());
@@ -156,7 +170,7 @@ public final class Manifests {
     }
   }
 
-  private ObjectNode object(Item item) {
+  private ObjectNode object(Item item, Bundle bundle) {
     ObjectNode object = (ObjectNode) ServerFields.without(item.tree()).deepCopy();
     if (item.is("PersistentVolumeClaim") && !object.equals(item.tree())) {
       // Its volume is in the cluster from which it was read.
@@ -180,12 +194,27 @@ public final class Manifests {
           "%s runs without its maintenance CronJob. For one run: setkeeper maintain"
               .formatted(item));
     }
-    if (Meta.annotation(object, Annotations.SANDBOX_BACKUPS).equals("false")
-        && BackupContainer.in(object).isPresent()) {
+    if (!keepsBackups && hasBackupsElsewhere(item, bundle)) {
       BackupContainer.removeFrom(object);
       out.accept("%s runs without its backups. For local ones: --backup DIR".formatted(item));
     }
     return object;
+  }
+
+  /** A Secret that is not in the files may name any repository. */
+  private static boolean hasBackupsElsewhere(Item item, Bundle bundle) {
+    Optional<ObjectNode> container = BackupContainer.in(item.tree());
+    if (container.isEmpty()) {
+      return false;
+    }
+    Map<String, String> variables =
+        BackupVariables.of(
+                container.get(),
+                (kind, name) -> bundle.find(kind.kind(), name, item).map(Item::tree))
+            .values();
+    return Meta.annotation(item.tree(), Annotations.SANDBOX_BACKUPS).equals("false")
+        || !variables.containsKey(RepositoryVariables.ADDRESS)
+        || RemoteBackups.areIn(variables);
   }
 
   /**

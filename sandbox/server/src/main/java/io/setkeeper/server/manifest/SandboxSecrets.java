@@ -13,7 +13,9 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.text.ParsedFile;
 import io.setkeeper.manifests.text.Yaml;
+import io.setkeeper.manifests.users.SecretData;
 import io.setkeeper.remote.CommandException;
+import io.setkeeper.status.backup.RepositoryAddress;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
@@ -35,20 +37,30 @@ public final class SandboxSecrets {
    * Adds the Secrets of each such directory, unless the user has named their file.
    *
    * @param files what was read for the names
+   * @param keepsBackups whether the sandbox may use repositories on other machines
    * @param out receives a line for each added file
    */
   public static List<SourceFile> addTo(
-      List<SourceFile> files, List<String> names, Consumer<String> out) {
+      List<SourceFile> files, List<String> names, boolean keepsBackups, Consumer<String> out) {
     List<SourceFile> all = new ArrayList<>(files);
     for (SourceFile file : SourceReader.read(ManifestDirectory.unreadSecrets(names, files))) {
       String name = file.source().name();
-      List<ObjectNode> secrets = withoutBackups(ParsedFile.of(name, file.source().text()).trees());
-      if (secrets.isEmpty()) {
-        continue;
-      }
-      if (files.stream().noneMatch(SandboxSecrets::joinsLocalSource)) {
+      List<JsonNode> production = ParsedFile.of(name, file.source().text()).trees();
+      List<JsonNode> ofBackups = production.stream().filter(SandboxSecrets::isOfBackups).toList();
+      List<ObjectNode> secrets =
+          production.stream()
+              .filter(it -> it.isObject() && !isOfBackups(it))
+              .map(it -> (ObjectNode) it.deepCopy())
+              .collect(Collectors.toCollection(ArrayList::new));
+      if (!secrets.isEmpty() && files.stream().noneMatch(SandboxSecrets::joinsLocalSource)) {
         replaceValues(name, secrets);
         out.accept(name + ": the sandbox gets other passwords and keys");
+      }
+      if (keepsBackups || areOfDirectory(ofBackups)) {
+        ofBackups.forEach(it -> secrets.add(it.asObject()));
+      }
+      if (secrets.isEmpty()) {
+        continue;
       }
       all.add(
           SourceFile.made(
@@ -66,15 +78,19 @@ public final class SandboxSecrets {
         .anyMatch(it -> JoinSettings.isLocal(Fields.strings(it, "metadata", "annotations")));
   }
 
-  private static List<ObjectNode> withoutBackups(List<JsonNode> production) {
-    return production.stream()
-        .filter(
-            it ->
-                it.findValue("RESTIC_REPOSITORY") == null
-                    && it.findValue("RESTIC_PASSWORD") == null)
-        .filter(JsonNode::isObject)
-        .map(it -> (ObjectNode) it.deepCopy())
-        .collect(Collectors.toCollection(ArrayList::new));
+  private static boolean isOfBackups(JsonNode secret) {
+    return secret.findValue("RESTIC_REPOSITORY") != null
+        || secret.findValue("RESTIC_PASSWORD") != null;
+  }
+
+  /** Whether the Secrets name only repositories that are directories. */
+  private static boolean areOfDirectory(List<JsonNode> secrets) {
+    List<String> addresses =
+        secrets.stream()
+            .flatMap(it -> new SecretData(it).text("RESTIC_REPOSITORY").stream())
+            .toList();
+    return !addresses.isEmpty()
+        && addresses.stream().allMatch(it -> new RepositoryAddress(it).directory().isPresent());
   }
 
   private static void replaceValues(String file, List<ObjectNode> secrets) {

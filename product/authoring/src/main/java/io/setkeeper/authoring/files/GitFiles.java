@@ -1,0 +1,74 @@
+package io.setkeeper.authoring.files;
+
+import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.manifests.CheckCode;
+import io.setkeeper.manifests.drift.SecretPatch;
+import io.setkeeper.manifests.model.Bundle;
+import io.setkeeper.manifests.model.Item;
+import io.setkeeper.remote.Environment;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** What Git would store of a user's files. */
+public final class GitFiles {
+  private GitFiles() {}
+
+  /**
+   * Whether Git tracks a file or would add it, without a filter such as that of git-crypt. Outside
+   * a work tree, it does neither.
+   */
+  public static boolean wouldAdd(SourceFile source) {
+    Optional<Path> git = Environment.ofProcess().onPath("git");
+    if (git.isEmpty() || source.path().isEmpty()) {
+      return false;
+    }
+    Path file = source.path().get().toAbsolutePath();
+    ProcessBuilder command =
+        new ProcessBuilder(
+                git.get().toString(),
+                // The repository's own configuration must not start a program.
+                "-c",
+                "core.fsmonitor=false",
+                "ls-files",
+                "--cached",
+                "--others",
+                "--exclude-standard",
+                "--",
+                ":(literal,attr:!filter)" + file.getFileName())
+            .directory(file.resolveSibling(".").toFile())
+            .redirectError(ProcessBuilder.Redirect.DISCARD);
+    try {
+      return command.start().getInputStream().readAllBytes().length > 0;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** A warning for each Secret with credentials in a file that Git would add. */
+  public static List<Diagnostic> findings(List<SourceFile> files, Bundle objects) {
+    List<String> names =
+        objects
+            .items("Secret")
+            .filter(it -> SecretPatch.hasCredentials(it.tree()))
+            .map(Item::file)
+            .toList();
+    List<String> added =
+        files.stream()
+            .filter(it -> names.contains(it.source().name()) && wouldAdd(it))
+            .map(it -> it.source().name())
+            .toList();
+    return objects
+        .items("Secret")
+        .filter(it -> added.contains(it.file()) && SecretPatch.hasCredentials(it.tree()))
+        .map(
+            it ->
+                CheckCode.SECRET_IN_GIT.warning(
+                    it,
+                    "it has credentials in clear, and Git does not ignore its file",
+                    "Move it to a file that Git ignores, or encrypt it. If it was committed, rotate the credentials"))
+        .toList();
+  }
+}
