@@ -2,6 +2,7 @@ package io.setkeeper.cli.create;
 
 import io.setkeeper.engine.RandomSecrets;
 import io.setkeeper.manifests.model.Bundle;
+import io.setkeeper.manifests.rule.RequestedBackups;
 import io.setkeeper.manifests.rule.RequestedParameters;
 import io.setkeeper.manifests.rule.RequestedSettings;
 import io.setkeeper.manifests.rule.RequestedUser;
@@ -11,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import picocli.CommandLine.Option;
 
 /** The options with which {@code modernize} adds what {@code create} writes from the start. */
@@ -63,13 +63,17 @@ final class AdditionOptions {
           "Its roles. The default is readWrite, and in a sharded cluster also enableSharding.")
   private Optional<String> roles = Optional.empty();
 
+  boolean hasUser() {
+    return user.isPresent();
+  }
+
   /**
    * The rules that the options ask for.
    *
-   * @param kept reads the Secrets that are kept apart from the manifests
+   * @param kept the Secrets that are kept apart from the manifests
    * @throws CommandException for a value that can't be used
    */
-  List<Rule> rules(Supplier<Bundle> kept) {
+  List<Rule> rules(Bundle kept) {
     CreateCommand.checkPullSecrets(pullSecrets);
     MemberOptions.checkVariables(env);
     parameters.forEach(
@@ -96,7 +100,8 @@ final class AdditionOptions {
     List<Rule> rules = new ArrayList<>();
     rules.add(Rule.withRouters(new RequestedSettings(pullSecrets, env, cpu, size)));
     rules.add(Rule.each(new RequestedParameters(parameters)));
-    user.map(it -> new RequestedUser(it, RandomSecrets.password(), database, roles, kept.get()))
+    rules.add(Rule.each(new RequestedBackups(kept)));
+    user.map(it -> new RequestedUser(it, RandomSecrets.password(), database, roles, kept))
         .ifPresent(it -> rules.add(Rule.each(it)));
     return rules;
   }

@@ -89,7 +89,7 @@ public final class ModernizeCommand implements Callable<Integer> {
             .collect(Collectors.partitioningBy(file -> Kustomization.is(file.path())));
     List<SourceFile> manifests = read.getOrDefault(false, List.of());
     ModernizeOptions options = rules.options(false);
-    List<Rule> requested = additions.rules(() -> keptSecrets(manifests, options.namespace()));
+    List<Rule> requested = additions.rules(keptSecrets(manifests, options));
     Result result =
         Modernizer.modernize(
             manifests.stream().map(SourceFile::source).toList(), options, requested);
@@ -116,9 +116,11 @@ public final class ModernizeCommand implements Callable<Integer> {
     return result.findings().stream().anyMatch(Diagnostic::isError) ? ExitCode.FAULTY : ExitCode.OK;
   }
 
-  private Bundle keptSecrets(List<SourceFile> manifests, String namespace) {
-    return SourceReader.objects(
-        SourceReader.read(ManifestDirectory.unreadSecrets(paths, manifests)), namespace);
+  /** They are read only if a request must be compared with them. */
+  private Bundle keptSecrets(List<SourceFile> manifests, ModernizeOptions options) {
+    boolean areNeeded = additions.hasUser() || options.backup().isPresent();
+    List<String> files = areNeeded ? ManifestDirectory.unreadSecrets(paths, manifests) : List.of();
+    return SourceReader.objects(SourceReader.read(files), options.namespace());
   }
 
   /** The new files for monitoring, at the paths to which they are to be written. */

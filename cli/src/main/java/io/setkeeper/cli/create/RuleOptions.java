@@ -240,6 +240,10 @@ final class RuleOptions {
 
   /** What the options ask for. If they name a cluster, it is read. */
   ModernizeOptions options(boolean isNewSet) {
+    if (isNewSet && backupImage.isPresent() && backup.isEmpty()) {
+      throw new CommandException(
+          "--backup-image needs --backup", "Specify the repository: --backup REPOSITORY");
+    }
     Optional<KubernetesFacts> cluster =
         kubeContext().map(it -> KubernetesFacts.ask(it, storageClass));
     String sidecar = image.orElseGet(() -> Dist.ofProcess().sidecarImage());

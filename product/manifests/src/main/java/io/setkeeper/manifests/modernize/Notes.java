@@ -132,7 +132,7 @@ final class Notes {
                 Note.of(
                     set.item(),
                     hadOne
-                        ? "it has backups already, so --backup changes nothing"
+                        ? "it has backups already, which keep their repository"
                         : "the password of its backups is in the Secret %1$s-password. Nobody can read them without it: keep a copy outside the cluster. Add the credentials of the storage to the Secret %1$s"
                             .formatted(set.backupSecret())));
   }

@@ -44,11 +44,12 @@ public final class RestoreTestObjects implements Rule.OfSet {
     if (set.template().backup().isEmpty() || !options.movesRestoreTest()) {
       boolean hasBackups = set.template().backup().isPresent();
       throw new UnusableManifest(
-          "%s in %s has no %s"
+          "%s in %s has no %s, so %s can't take effect"
               .formatted(
                   set.item(),
                   set.item().file(),
-                  hasBackups ? "CronJob for its restore test" : "backups to test"),
+                  hasBackups ? "CronJob for its restore test" : "backups to test",
+                  options.movesRestoreTest() ? "--restore-test-job" : "--restore-test-volume"),
           hasBackups ? "Add --restore-test-job" : "Add backups: --backup REPOSITORY");
     }
     boolean dropsVolume =
