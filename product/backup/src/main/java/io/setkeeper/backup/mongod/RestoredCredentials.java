@@ -1,5 +1,7 @@
 package io.setkeeper.backup.mongod;
 
+import com.mongodb.ErrorCategory;
+import com.mongodb.MongoWriteException;
 import com.mongodb.client.MongoCollection;
 import com.mongodb.client.model.Filters;
 import io.setkeeper.core.state.HostPort;
@@ -105,12 +107,19 @@ public record RestoredCredentials(
     BsonTimestamp now =
         primary.run("admin", BsonDocument.parse("{hello: 1}")).getTimestamp("operationTime");
     long end = Instant.ofEpochSecond(now.getTime()).plus(KEY_LIFETIME).getEpochSecond();
-    keys(primary)
-        .insertOne(
-            new BsonDocument("_id", new BsonInt64(now.getValue()))
-                .append("purpose", new BsonString("HMAC"))
-                .append("key", new BsonBinary(key))
-                .append("expiresAt", new BsonTimestamp((int) end, 0)));
+    try {
+      keys(primary)
+          .insertOne(
+              new BsonDocument("_id", new BsonInt64(now.getValue()))
+                  .append("purpose", new BsonString("HMAC"))
+                  .append("key", new BsonBinary(key))
+                  .append("expiresAt", new BsonTimestamp((int) end, 0)));
+    } catch (MongoWriteException e) {
+      // The primary has missed the old keys, and made a new one at the same time.
+      if (e.getError().getCategory() != ErrorCategory.DUPLICATE_KEY) {
+        throw e;
+      }
+    }
   }
 
   private static MongoCollection<BsonDocument> keys(CloneMongod mongod) {
