@@ -13,9 +13,9 @@ import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.connect.ChildProcess;
 import io.setkeeper.server.Dist;
 import io.setkeeper.server.Images;
-import io.setkeeper.server.RemoteBackups;
 import io.setkeeper.server.ServerProcess.Lifetime;
 import io.setkeeper.server.manifest.Manifests;
+import io.setkeeper.server.manifest.RemoteBackups;
 import io.setkeeper.server.manifest.SandboxSecrets;
 import io.setkeeper.server.up.ActiveSandbox;
 import io.setkeeper.server.up.ApplicationSetup;
@@ -193,7 +193,7 @@ public final class UpCommand implements Callable<Integer>, CommandAfterDashes.Re
 
   private UpWorkflow workflow(UpServer server, UpObjects objects) {
     if (remoteBackups) {
-      RemoteBackups.of(server.process().state()).allow();
+      server.process().state().remoteBackups().allow();
     }
     return new UpWorkflow(server.process(), server.ours(), objects, timeout, verbose, out());
   }

@@ -9,6 +9,7 @@ import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.sandbox.image.ContainerRequest;
 import io.setkeeper.sandbox.image.ImageLauncher;
 import io.setkeeper.sandbox.image.Launch;
+import io.setkeeper.server.manifest.RemoteBackups;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

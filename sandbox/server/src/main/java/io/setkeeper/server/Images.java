@@ -123,7 +123,7 @@ public final class Images {
               mongo,
               sidecar,
               new BackupImage(
-                  dist.command(Dist.Program.BACKUP), binary, others, RemoteBackups.of(state)));
+                  dist.command(Dist.Program.BACKUP), binary, others, state.remoteBackups()));
     };
   }
 

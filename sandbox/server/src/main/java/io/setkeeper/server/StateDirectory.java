@@ -3,6 +3,7 @@ package io.setkeeper.server;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.ShellWord;
+import io.setkeeper.server.manifest.RemoteBackups;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,6 +73,11 @@ public record StateDirectory(Path path) {
   /** The file with the running server's process id. The server writes it when it is ready. */
   public Path ready() {
     return path.resolve("ready");
+  }
+
+  /** Whether its sets may use repositories on other machines. */
+  public RemoteBackups remoteBackups() {
+    return new RemoteBackups(path.resolve("remote-backups"));
   }
 
   /** The server's log. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.sandbox.image.ContainerRequest;
+import io.setkeeper.server.manifest.RemoteBackups;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +38,7 @@ class BackupImageTest {
   void aRepositoryOnAnotherMachineNeedsThePermission(
       String variable, String address, boolean isLocal, @TempDir Path directory) {
     StateDirectory state = new StateDirectory(directory);
-    RemoteBackups remote = RemoteBackups.of(state);
+    RemoteBackups remote = state.remoteBackups();
     BackupImage image = new BackupImage(List.of("java"), directory, Releases.of(state), remote);
     ContainerRequest request =
         new ContainerRequest(

@@ -5,12 +5,9 @@ import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.drift.SecretPatch;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.Item;
-import io.setkeeper.remote.Environment;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 
 /** What Git would store of a user's files. */
 public final class GitFiles {
@@ -18,17 +15,16 @@ public final class GitFiles {
 
   /**
    * Whether Git tracks a file or would add it, without a filter such as that of git-crypt. Outside
-   * a work tree, it does neither.
+   * a work tree, and on a machine without Git, it does neither.
    */
   public static boolean wouldAdd(SourceFile source) {
-    Optional<Path> git = Environment.ofProcess().onPath("git");
-    if (git.isEmpty() || source.path().isEmpty()) {
+    if (source.path().isEmpty()) {
       return false;
     }
     Path file = source.path().get().toAbsolutePath();
     ProcessBuilder command =
         new ProcessBuilder(
-                git.get().toString(),
+                "git",
                 // The repository's own configuration must not start a program.
                 "-c",
                 "core.fsmonitor=false",
@@ -42,8 +38,8 @@ public final class GitFiles {
             .redirectError(ProcessBuilder.Redirect.DISCARD);
     try {
       return command.start().getInputStream().readAllBytes().length > 0;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+    } catch (IOException noGit) {
+      return false;
     }
   }
 

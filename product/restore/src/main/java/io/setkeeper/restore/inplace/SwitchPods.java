@@ -2,7 +2,6 @@ package io.setkeeper.restore.inplace;
 
 import io.setkeeper.core.keys.Labels;
 import io.setkeeper.core.plan.StepReason;
-import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.PodEditor;
@@ -116,7 +115,7 @@ record SwitchPods(
     if (pod.spec().path("affinity") instanceof ObjectNode affinity) {
       affinity.remove("podAffinity");
     }
-    for (ObjectNode init : Fields.objects(pod.spec(), "initContainers")) {
+    for (ObjectNode init : pod.initContainers().items()) {
       init.put("image", images.getOrDefault(Json.text(init, "name"), Json.text(init, "image")));
     }
     pvcs.forEach(

@@ -28,7 +28,6 @@ import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.repository.restic.RepositoryVariables;
-import io.setkeeper.server.RemoteBackups;
 import io.setkeeper.status.backup.BackupVariables;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.setkeeper.server;
+package io.setkeeper.server.manifest;
 
 import io.setkeeper.manifests.model.ContainerVariables;
 import io.setkeeper.repository.restic.RepositoryVariables;
@@ -17,10 +17,6 @@ import java.util.Map;
  */
 public record RemoteBackups(Path file) {
   public static final String OPTION = "--remote-backups";
-
-  public static RemoteBackups of(StateDirectory state) {
-    return new RemoteBackups(state.path().resolve("remote-backups"));
-  }
 
   /** Whether any of these variables may name a repository on another machine. */
   public static boolean areIn(Map<String, String> variables) {
