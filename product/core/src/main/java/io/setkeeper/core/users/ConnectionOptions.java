@@ -23,6 +23,8 @@ public record ConnectionOptions(List<Option> options) {
           List.of(
               new Option("connectTimeoutMS", "3000"), new Option("heartbeatFrequencyMS", "2000")));
 
+  private static final Option NO_TLS = new Option("tls", "false");
+
   /** An option, with its name as MongoDB spells it, and its value percent-encoded. */
   public record Option(String name, String value) {}
 
@@ -37,6 +39,16 @@ public record ConnectionOptions(List<Option> options) {
         ? Optional.empty()
         : Optional.of(
             new ConnectionOptions(Stream.concat(missing.stream(), options.stream()).toList()));
+  }
+
+  /** Whether the application can't use TLS, which the sidecar would otherwise ask for. */
+  public boolean declinesTls() {
+    return options.contains(NO_TLS);
+  }
+
+  /** These options without that request, for an address that works only with TLS. */
+  public ConnectionOptions allowingTls() {
+    return new ConnectionOptions(options.stream().filter(it -> !it.equals(NO_TLS)).toList());
   }
 
   private boolean has(String name) {

@@ -62,6 +62,20 @@ class UserTaskTest {
   }
 
   @Test
+  void aUserCanDeclineTlsExceptForTheExternalAddress() {
+    var options = new ConnectionOptions(List.of(new ConnectionOptions.Option("tls", "false")));
+    var user =
+        new Declaration.User(
+            "a", Principal.user("a", "shop"), List.of(), "p", Optional.of("/ca"), options);
+    var address = new SetAddress("rs0", List.of("in"), "primary", 1, List.of("out"), true);
+
+    assertThat(address.connection(user, Optional.of("PEM")))
+        .containsEntry("uri", "mongodb://a:p@in/shop?replicaSet=rs0&authSource=shop&tls=false")
+        .containsEntry(
+            "uri-external", "mongodb://a:p@out/shop?replicaSet=rs0&authSource=shop&tls=true");
+  }
+
+  @Test
   void theUsersOptionsAreInTheConnectionStringsOfMembersAndRouters() {
     var user =
         new Declaration.User(

@@ -62,6 +62,13 @@ final class UserCheck implements Check {
       for (Item secret : readable(secrets)) {
         try {
           Declaration declaration = Declarations.read(kind, secret.tree());
+          if (declaration instanceof Declaration.User user
+              && user.options().declinesTls()
+              && set.member().demandsTls()) {
+            Diagnostic it =
+                Declarations.lockedOut(secret.name(), "setkeeper tls off --for-clients");
+            findings.add(CheckCode.USERS.error(secret, it.cause(), it.remedy()));
+          }
           declaration.roles().forEach(role -> granted.putIfAbsent(role, secret));
           Item first = declared.putIfAbsent(declaration.principal(), secret);
           if (first != null) {

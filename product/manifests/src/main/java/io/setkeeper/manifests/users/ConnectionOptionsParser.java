@@ -20,7 +20,7 @@ record ConnectionOptionsParser(SecretData data) {
   private static final Pattern SEPARATOR = Pattern.compile("[&\\r\\n]");
   private static final String TEXT = "([\\w.~-]|%\\p{XDigit}{2}){1,128}";
   private static final String TAGS = "readPreferenceTags";
-  private static final String RESERVED = "(?i)replicaSet|authSource|tls|ssl|tlsCAFile";
+  private static final String RESERVED = "(?i)replicaSet|authSource|tlsCAFile";
 
   /** An option and its valid values, which {@code expected} describes. */
   private record Rule(String name, Predicate<String> accepts, String expected) {}
@@ -54,6 +54,8 @@ record ConnectionOptionsParser(SecretData data) {
           atLeast("serverSelectionTimeoutMS", 1),
           atLeast("socketTimeoutMS", 0),
           atLeast("timeoutMS", 0),
+          matching(
+              "tls", "false", "false, or remove it: the sidecar adds tls=true if the set has TLS"),
           matching(
               "tlsCertificateKeyFile", "(/" + TEXT + "){1,32}", "a percent-encoded absolute path"),
           oneOf(
@@ -104,6 +106,9 @@ record ConnectionOptionsParser(SecretData data) {
           "has the option %s, which the sidecar sets".formatted(name),
           name.equalsIgnoreCase("tlsCAFile") ? "Move the path to the key caFile" : "Remove it");
     }
+    if (name.equalsIgnoreCase("ssl")) {
+      throw fault("has the deprecated option ssl", "Remove it, or write tls=false");
+    }
     Rule rule =
         RULES.stream()
             .filter(it -> it.name().equalsIgnoreCase(name))
@@ -127,6 +132,9 @@ record ConnectionOptionsParser(SecretData data) {
     int max = Integer.parseInt(values.getOrDefault("maxPoolSize", "100"));
     if (max > 0 && Integer.parseInt(values.getOrDefault("minPoolSize", "0")) > max) {
       throw fault("has a minPoolSize above maxPoolSize", "Raise maxPoolSize; its default is 100");
+    }
+    if (values.containsKey("tls") && values.containsKey("tlsCertificateKeyFile")) {
+      throw fault("combines tls=false with tlsCertificateKeyFile", "Remove one of them");
     }
     if ("0".equals(values.get("w")) && "true".equals(values.get("journal"))) {
       throw fault("combines w=0 with journal=true", "Remove one of them");

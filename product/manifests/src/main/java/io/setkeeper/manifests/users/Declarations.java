@@ -5,7 +5,13 @@ import io.setkeeper.core.users.ConnectionOptions;
 import io.setkeeper.core.users.Declaration;
 import io.setkeeper.core.users.Principal;
 import io.setkeeper.core.users.Privilege;
+import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.manifests.CheckCode;
+import io.setkeeper.manifests.UnusableManifest;
+import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.model.ContainerVariables;
+import io.setkeeper.manifests.model.Kind;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -61,6 +67,47 @@ public final class Declarations {
   /** The same for a user. */
   public static Declaration.User user(JsonNode secret) {
     return new Declarations(Principal.Kind.USER, secret).user();
+  }
+
+  /** The names of the Secrets that declare a StatefulSet's users. */
+  public static List<String> userSecrets(JsonNode statefulSet) {
+    return UserAnnotations.of(Fields.strings(statefulSet, "metadata", "annotations"))
+        .secrets(Principal.Kind.USER);
+  }
+
+  /** The users in those of these Secrets that are at hand and valid. */
+  public static List<Declaration.User> users(
+      List<String> secrets, ContainerVariables.Sources sources) {
+    List<Declaration.User> users = new ArrayList<>();
+    for (String name : secrets) {
+      try {
+        sources.find(Kind.SECRET, name).map(Declarations::user).ifPresent(users::add);
+      } catch (UnusableManifest _) {
+        // The sidecar and check report it.
+      }
+    }
+    return users;
+  }
+
+  /** The Secrets of a StatefulSet's users that ask for a connection string without TLS. */
+  public static List<String> withoutTls(JsonNode statefulSet, ContainerVariables.Sources sources) {
+    return users(userSecrets(statefulSet), sources).stream()
+        .filter(it -> it.options().declinesTls())
+        .map(Declaration.User::secret)
+        .toList();
+  }
+
+  /**
+   * The error for such a Secret in a set that requires TLS.
+   *
+   * @param allowing the command that makes TLS optional
+   */
+  public static Diagnostic lockedOut(String secret, String allowing) {
+    return CheckCode.USERS.error(
+        "secret/" + secret,
+        "Secret %s has tls=false in %s, but the set requires TLS, so its connection string does not work"
+            .formatted(secret, ConnectionOptions.KEY),
+        "Remove the option, or make TLS optional: " + allowing);
   }
 
   /**

@@ -100,7 +100,10 @@ class DeclarationsTest {
           USER | connectionOptions | connectTimeoutMS=3s | invalid value for connectTimeoutMS
           USER | connectionOptions | heartbeatFrequencyMS=499 | invalid value for heartbeatFrequencyMS
           USER | connectionOptions | appName=open sesame | invalid value for appName
-          USER | connectionOptions | TLS=false | which the sidecar sets
+          USER | connectionOptions | authSource=admin | which the sidecar sets
+          USER | connectionOptions | TLS=true | invalid value for tls
+          USER | connectionOptions | ssl=false | deprecated option ssl
+          USER | connectionOptions | tls=false&tlsCertificateKeyFile=/a | combines
           USER | connectionOptions | w=1&W=2 | sets w twice
           USER | connectionOptions | w=0&journal=true | combines
           USER | connectionOptions | maxStalenessSeconds=90 | read preference primary

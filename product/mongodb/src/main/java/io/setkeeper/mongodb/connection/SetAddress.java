@@ -3,6 +3,7 @@ package io.setkeeper.mongodb.connection;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.setkeeper.core.state.HostPort;
+import io.setkeeper.core.users.ConnectionOptions;
 import io.setkeeper.core.users.Declaration;
 import java.util.List;
 import java.util.Map;
@@ -102,20 +103,22 @@ public record SetAddress(
         ca.flatMap(_ -> user.caFile())
             .map(it -> "&tlsCAFile=" + encoded(it).replace("%2F", "/"))
             .orElse("");
-    String uri = uri(user, seeds) + (tls ? "&tls=true" + file : "");
+    String uri =
+        uri(user, seeds, user.options())
+            + (tls && !user.options().declinesTls() ? "&tls=true" + file : "");
     data.put("host", primary);
     data.put("port", String.valueOf(port));
     data.put("uri", uri);
     data.put("connectionString.standard", uri);
     if (!outside.isEmpty()) {
-      data.put("uri-external", uri(user, outside) + "&tls=true");
+      data.put("uri-external", uri(user, outside, user.options().allowingTls()) + "&tls=true");
     }
     return data;
   }
 
-  private String uri(Declaration.User user, List<String> hosts) {
+  private String uri(Declaration.User user, List<String> hosts, ConnectionOptions chosen) {
     String database = user.principal().database();
-    String options = user.options().text();
+    String options = chosen.text();
     return "mongodb://%s:%s@%s/%s?%sauthSource=%s%s"
         .formatted(
             encoded(user.principal().name()),

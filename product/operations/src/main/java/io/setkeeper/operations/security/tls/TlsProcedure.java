@@ -20,6 +20,8 @@ import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.pod.PodTls;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.manifests.users.Declarations;
+import io.setkeeper.remote.cluster.SidecarSecrets;
 import io.setkeeper.status.problem.CredentialsProblem;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -132,7 +134,7 @@ final class TlsProcedure implements SetProcedure {
         set,
         patches,
         use -> replacePods(set, template, use),
-        () -> summary(template));
+        () -> summary(set, template));
   }
 
   /** A step that is in progress was checked when it began, and its way back needs no check. */
@@ -151,7 +153,7 @@ final class TlsProcedure implements SetProcedure {
     }
     if (patch.isEmpty()) {
       // The sidecars do not use TLS, and there is no Secret whose files they could get.
-      return new StepResult.Done(summary(template));
+      return new StepResult.Done(summary(set, template));
     }
     List<StepReason> warnings = set.isRollingOut() ? List.of() : reader.warnings(set);
     if (use.mode() == TlsMode.DISABLED
@@ -165,12 +167,27 @@ final class TlsProcedure implements SetProcedure {
   }
 
   private List<StepReason> obstacles(ObservedSet set, PodTemplate template, TlsMode next) {
-    return checks.obstacles(
-        set, template, next, checks.dependsOnClients(next) ? reader.plainClients(set) : List.of());
+    if (!checks.dependsOnClients(next)) {
+      return checks.obstacles(set, template, next, List.of());
+    }
+    List<StepReason> found =
+        new ArrayList<>(checks.obstacles(set, template, next, reader.plainClients(set)));
+    List<String> secrets =
+        Declarations.withoutTls(
+            set.statefulSet(), SidecarSecrets.readable(patches.kube(), reader.set().namespace()));
+    if (!secrets.isEmpty()) {
+      found.add(TlsReason.PLAIN_USERS.with(secrets));
+    }
+    return found;
   }
 
-  private List<StepReason> summary(PodTemplate template) {
-    return goal.lines(template).summary(PodTls.of(template).use());
+  private List<StepReason> summary(ObservedSet set, PodTemplate template) {
+    TlsUse use = PodTls.of(template).use();
+    List<StepReason> summary = new ArrayList<>(goal.lines(template).summary(use));
+    if (use.mode() == TlsMode.PREFER && !Declarations.userSecrets(set.statefulSet()).isEmpty()) {
+      summary.add(TlsReason.USERS_KEEP_TLS.with());
+    }
+    return summary;
   }
 
   @Override

@@ -39,6 +39,8 @@ public enum TlsReason implements StepReason.Code {
   VOLUME_NAME_TAKEN(""),
   MEMBER_CERTIFICATES(""),
   USERS_HAVE_NO_CERTIFICATES(""),
+  PLAIN_USERS("secrets"),
+  USERS_KEEP_TLS(""),
   USERS_NEED_CA(""),
   HORIZONS(""),
   PLAIN_SHELL("call container"),

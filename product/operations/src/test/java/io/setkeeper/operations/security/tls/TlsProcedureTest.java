@@ -351,4 +351,21 @@ class TlsProcedureTest {
         .isEqualTo(cantBegin(TlsMode.PREFER, TlsReason.HORIZONS.with()));
     assertThat(history).isEmpty();
   }
+
+  @Test
+  void tlsIsNotRequiredWhileAUserDeclinesIt() {
+    declare(TlsMode.REQUIRE);
+    set.annotations().put("setkeeper.io/users", "app");
+    fixture
+        .api()
+        .with(
+            "GET /api/v1/namespaces/shop/secrets/app",
+            """
+            {"metadata": {"name": "app"}, "stringData": {"username": "a", "password": "p", "database": "shop",
+             "roles": "read", "connectionOptions": "tls=false"}}""");
+    assertThat(change(TlsMode.PREFER)).asString().contains("USERS_KEEP_TLS");
+
+    assertThat(change(TlsMode.REQUIRE))
+        .isEqualTo(cantBegin(TlsMode.REQUIRE, TlsReason.PLAIN_USERS.with(List.of("app"))));
+  }
 }
