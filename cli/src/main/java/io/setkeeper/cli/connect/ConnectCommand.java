@@ -38,7 +38,7 @@ import picocli.CommandLine.Option;
       "Each proxy is a port on 127.0.0.1. All traffic goes through the API server's port-forward."
           + " Clients follow the set through failovers and scaling.",
       "Runs until Ctrl-C. With -- COMMAND, it runs that command with the connection string in"
-          + " MONGODB_URI, and exits with it. The string has the credentials from MONGODB_USERNAME and MONGODB_PASSWORD, or else those of the first declared user.",
+          + " MONGODB_URI, and exits with it. The string has the credentials of --user, or those in MONGODB_USERNAME and MONGODB_PASSWORD, or else those of the first declared user.",
       "With -o json, it prints one line when the proxies are open, and one for each change.",
       "Works on the current context's cluster by default. A sandbox has its own proxies: setkeeper"
           + " uri.",
@@ -72,6 +72,13 @@ public final class ConnectCommand implements Callable<Integer>, CommandAfterDash
 
   @Mixin private CredentialsOption credentials = new CredentialsOption();
 
+  @Option(
+      names = "--user",
+      paramLabel = "NAME",
+      description =
+          "Gives COMMAND the credentials of this declared user: its name, NAME@DATABASE, or its Secret's name.")
+  private Optional<String> user = Optional.empty();
+
   private List<String> command = List.of();
 
   @Override
@@ -82,8 +89,15 @@ public final class ConnectCommand implements Callable<Integer>, CommandAfterDash
   @Override
   public Integer call() throws InterruptedException {
     credentials.check();
+    if (user.isPresent() && credentials.isDeclined()) {
+      throw new CommandException("--user can't be combined with --no-login", "Remove one of them");
+    }
     if (!command.isEmpty()) {
       ChildProcess.check(command, streams.environment());
+    } else if (user.isPresent()) {
+      throw new CommandException(
+          "--user needs a command",
+          "Add -- COMMAND; setkeeper uri --user NAME prints the user and the password");
     } else if (credentials.isRequested()) {
       throw new CommandException(
           "--login needs a command",
@@ -105,6 +119,8 @@ public final class ConnectCommand implements Callable<Integer>, CommandAfterDash
               it.ref(), servers.name());
     }
     MongoDeployment.ReplicaSet opened = deployment.open(deployment.users());
+    // A wrong name is refused before the wait for the members.
+    user.ifPresent(it -> ClientCredentials.named(opened, it));
     ProxyPorts ports = new ProxyPorts(port);
     MongodAccess access = deployment.open(opened.set().withoutAuth()).access();
     if (opened.set().demandsTls() && access.tls().isEmpty()) {
@@ -132,14 +148,14 @@ public final class ConnectCommand implements Callable<Integer>, CommandAfterDash
 
   /** Without {@code --login}, missing credentials are no error: the command may have its own. */
   private String forCommand(String uri, MongoDeployment.ReplicaSet opened) {
-    if (credentials.isRequested()) {
-      return ClientCredentials.addTo(uri, opened, Optional.empty());
+    if (credentials.isRequested() || user.isPresent()) {
+      return ClientCredentials.addTo(uri, opened, Optional.empty(), user);
     }
     if (!opened.set().requiresAuth() || !credentials.appliesTo(command)) {
       return uri;
     }
     try {
-      return ClientCredentials.addTo(uri, opened, Optional.empty());
+      return ClientCredentials.addTo(uri, opened, Optional.empty(), user);
     } catch (CommandException | UnusableManifest _) {
       streams
           .err()

@@ -31,6 +31,10 @@ public final class CredentialsOption {
     }
   }
 
+  boolean isDeclined() {
+    return declined;
+  }
+
   boolean isRequested() {
     return requested;
   }

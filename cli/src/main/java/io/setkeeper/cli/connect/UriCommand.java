@@ -60,6 +60,13 @@ public final class UriCommand implements Callable<Integer> {
               + " sidecar's.")
   private boolean withCredentials;
 
+  @Option(
+      names = "--user",
+      paramLabel = "NAME",
+      description =
+          "Adds the credentials of this declared user: its name, NAME@DATABASE, or its Secret's name.")
+  private Optional<String> user = Optional.empty();
+
   @Override
   public Integer call() throws InterruptedException {
     if (external || horizon.isPresent()) {
@@ -94,7 +101,9 @@ public final class UriCommand implements Callable<Integer> {
 
   private String uri(MongoDeployment.ReplicaSet opened, String members) {
     String uri = database.name().map(name -> ClientUri.withDatabase(members, name)).orElse(members);
-    return withCredentials ? ClientCredentials.addTo(uri, opened, database.name()) : uri;
+    return withCredentials || user.isPresent()
+        ? ClientCredentials.addTo(uri, opened, database.name(), user)
+        : uri;
   }
 
   /** Goes to standard error, because scripts read the connection string from standard output. */
