@@ -32,6 +32,7 @@ public enum StatusCode implements DiagnosticCode {
   CONTAINER_CANNOT_RUN("A container can't be created or started"),
   CREDENTIALS_MISSING("The members require authentication, and the CLI has no credentials"),
   DEFAULT_WRITE_CONCERN_UNMET("The default write concern needs more members than are available"),
+  DEFAULT_WRITE_CONCERN_WEAK("The default write concern is 1, although the set has no arbiter"),
   DEPENDENCY_MISSING("A Secret, ConfigMap, key or ServiceAccount of the pods is missing"),
   DISK_FILLING("A member's disk is nearly full, or will be full soon"),
   DISK_FULL("A member's volume has no free space"),

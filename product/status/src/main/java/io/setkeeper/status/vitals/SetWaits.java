@@ -35,6 +35,9 @@ record SetWaits(
   /** In an idle set, a current member can seem to lag by two of the primary's periodic writes. */
   private static final long LONGEST_LAG_SECONDS = 30;
 
+  private static final String USE_MAJORITY =
+      "Change it in mongosh: db.adminCommand({setDefaultRWConcern: 1, defaultWriteConcern: {w: \"majority\"}, writeConcern: {w: \"majority\"}})";
+
   /** Empty if no pod is primary. */
   static Optional<SetWaits> of(Snapshot snapshot, Map<String, MemberWaits> reported) {
     return snapshot.pods().stream()
@@ -74,6 +77,7 @@ record SetWaits(
             .toList();
     return Stream.of(
             majority().or(this::defaultWriteConcern).or(() -> flowControl(commands)).stream(),
+            weakWriteConcern().stream(),
             indexBuilds().stream().flatMap(it -> it.warning().stream()),
             new DelayedMembers(seats).warning().stream())
         .flatMap(it -> it);
@@ -100,7 +104,25 @@ record SetWaits(
                     "pod/" + pod,
                     "writes with the default write concern %s, because they need %s"
                         .formatted(own().defaultW() > withData().size() ? "fail" : "wait", it),
-                    "Change it in mongosh: db.adminCommand({setDefaultRWConcern: 1, defaultWriteConcern: {w: \"majority\"}, writeConcern: {w: \"majority\"}})"));
+                    USE_MAJORITY));
+  }
+
+  /**
+   * A migration from a set with an arbiter needs the default 1, which outlasts the arbiter. The
+   * sidecar does not raise it, because a person may have chosen it.
+   */
+  private Optional<Diagnostic> weakWriteConcern() {
+    if (own().defaultW() != 1
+        || withData().size() < primary.config().members().size()
+        || primary.config().voters().size() < 3
+        || primary.compatibility().filter(it -> it.sharded()).isPresent()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        StatusCode.DEFAULT_WRITE_CONCERN_WEAK.warning(
+            "pod/" + pod,
+            "the default write concern is 1, so a failover can lose acknowledged writes",
+            USE_MAJORITY));
   }
 
   private Optional<Diagnostic> flowControl(RemedyCommands commands) {

@@ -133,6 +133,15 @@ class SetWaitsTest {
   }
 
   @Test
+  void aDefaultWriteConcernOfOneIsRecalledUnlessAnArbiterNeedsIt() {
+    reported.put("db-0", new MemberWaits(List.of(), false, 1));
+    assertThat(text()).contains("default write concern is 1", "setDefaultRWConcern");
+
+    members.set(2, Member.arbiter(2, host(2)));
+    assertThat(causes()).isEmpty();
+  }
+
+  @Test
   void flowControlIsNamed() {
     reported.put("db-0", new MemberWaits(List.of(), true, 0));
 
