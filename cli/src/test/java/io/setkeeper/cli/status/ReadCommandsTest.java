@@ -219,11 +219,13 @@ class ReadCommandsTest {
   @Test
   void statusNamesTheUpgradeOfAShardedClusterOnce() {
     annotate("orders-config", "", Annotations.CLUSTER_HOLD, "upgrade --to 8.3");
+    annotate("orders-config", "", Annotations.FORMER_IMAGE, "mongo:8.0");
 
     assertThat(transcript("status orders"))
         .containsOnlyOnce("--to 8.3")
         .containsOnlyOnce("No shard is added or drained until this operation finishes")
-        .contains("continue with: setkeeper upgrade cluster/orders --to 8.3");
+        .contains("continue with: setkeeper upgrade cluster/orders --to 8.3")
+        .contains("To roll back instead: setkeeper upgrade cluster/orders --back -n shop");
   }
 
   private void annotate(String statefulSet, String path, String key, String value) {

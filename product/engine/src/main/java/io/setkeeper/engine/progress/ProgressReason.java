@@ -23,6 +23,7 @@ public enum ProgressReason implements StepReason.Code {
   ROLLBACK("image"),
   RAISE_FEATURES(""),
   REMOVE_NOTES(""),
+  OR_BACK("note flags"),
   FURTHER_RELEASE(""),
   NO_WAY_BACK(""),
   FINISH_ON_ACTIVE(""),

@@ -41,7 +41,7 @@ public final class ClusterUpgradeProgress {
         value(options, "--mongodb-image")
             .or(() -> value(options, "--to").map(to -> VersionedImage.like(present, to)))
             .orElse(isBack ? Meta.annotation(config, Annotations.FORMER_IMAGE) : present);
-    return Optional.of(
+    OperationProgress progress =
         change
             .through(
                 holder,
@@ -49,8 +49,16 @@ public final class ClusterUpgradeProgress {
                 isBack ? parts.reversed() : parts,
                 pod ->
                     UpgradeProgress.nameAndTag(image(pod)).equals(UpgradeProgress.nameAndTag(goal)))
-            .continuedBy("upgrade", options.toArray(String[]::new))
-            .noting(ProgressReason.HOLDS_CLUSTER));
+            .continuedBy("upgrade", options.toArray(String[]::new));
+    // Once every pod has the image, the FCV may be rising.
+    boolean canGoBack =
+        !isBack
+            && !Meta.annotation(config, Annotations.FORMER_IMAGE).isEmpty()
+            && progress.steps().stream().anyMatch(it -> it.state() != OperationProgress.State.DONE);
+    return Optional.of(
+        canGoBack
+            ? progress.noting(ProgressReason.OR_BACK, ProgressReason.HOLDS_CLUSTER.with(), "")
+            : progress.noting(ProgressReason.HOLDS_CLUSTER));
   }
 
   private static Optional<String> value(List<String> options, String name) {

@@ -9,6 +9,7 @@ import io.setkeeper.engine.TemplateChange;
 import io.setkeeper.engine.progress.OperationProgress;
 import io.setkeeper.engine.progress.ProgressReason;
 import io.setkeeper.manifests.template.MongodSpec;
+import io.setkeeper.remote.ShellWord;
 import java.util.List;
 import java.util.Optional;
 
@@ -39,6 +40,12 @@ public final class UpgradeProgress {
       Optional<MongoVersion> release = change.present(MongodSpec::version).flatMap(it -> it);
       boolean keepsFeatures =
           release.flatMap(to -> set.versions().filter(it -> it.isAt(to))).isPresent();
+      // An image that was changed in the manifests has left no annotation.
+      String back =
+          UpgradeAnnotations.image(set).isPresent()
+              ? ""
+              : " --mongodb-image "
+                  + ShellWord.of(change.former(it -> it.container().image()).orElseThrow());
       OperationProgress progress =
           OperationProgress.of(
               OperationKind.UPGRADE, what, keepsFeatures ? List.of(pods) : STEPS, 0, true);
@@ -49,8 +56,12 @@ public final class UpgradeProgress {
                       progress
                           .continuedBy(
                               "upgrade", "--to", to.toString(), "--mongodb-image", set.image())
-                          .noting(ProgressReason.FURTHER_RELEASE))
-              .orElseGet(() -> progress.noting(ProgressReason.SAME_COMMAND)));
+                          .noting(
+                              ProgressReason.OR_BACK, ProgressReason.FURTHER_RELEASE.with(), back))
+              .orElseGet(
+                  () ->
+                      progress.noting(
+                          ProgressReason.OR_BACK, ProgressReason.SAME_COMMAND.with(), back)));
     }
     return set.versions()
         .flatMap(it -> beforeFinish(set.image(), it, !it.sharded()))

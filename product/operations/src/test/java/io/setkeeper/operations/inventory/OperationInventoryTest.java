@@ -12,6 +12,7 @@ import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.engine.FakeSet;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.progress.OperationProgress;
+import io.setkeeper.engine.progress.ProgressReason;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.status.SetStatus;
 import java.util.ArrayList;
@@ -177,6 +178,19 @@ class OperationInventoryTest {
     endRollout();
     annotations.remove(Annotations.CONVERSION);
     assertThat(inProgress()).isEqualTo("IN_PROGRESS [DONE, DONE, DONE, LEFT] shard --finish");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, ''", "false, ' --mongodb-image registry:5000/mongo:5.0-focal'"})
+  void anUpgradeOffersTheWayBackWhileItReplacesPods(boolean isAnnotated, String flags) {
+    if (isAnnotated) {
+      set.withObject("/metadata/annotations").put("upgrade.setkeeper.io/former-image", "mongo:5.0");
+    }
+    rollOut("/spec/containers/0").put("image", "mongo:6.0");
+
+    assertThat(OperationInventory.of(new ObservedSet(set, "mongo", snapshot, healthy, pods), pvcs))
+        .map(it -> it.note().orElseThrow())
+        .containsExactly(ProgressReason.OR_BACK.with(ProgressReason.FURTHER_RELEASE.with(), flags));
   }
 
   @Test
