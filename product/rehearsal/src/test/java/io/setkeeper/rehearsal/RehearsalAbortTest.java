@@ -3,12 +3,15 @@ package io.setkeeper.rehearsal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.setkeeper.engine.FakeSet;
 import io.setkeeper.engine.ProcedureFixture;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.rehearsal.RehearsalState.Flag;
 import io.setkeeper.remote.cluster.KubeSession;
+import io.setkeeper.remote.cluster.MongoDeployment;
+import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.restore.state.Invocation;
 import io.setkeeper.status.backup.LastRehearsal;
 import java.time.Duration;
@@ -18,6 +21,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The stored state of a rehearsal, and what {@code --abort} deletes. */
@@ -153,5 +158,26 @@ class RehearsalAbortTest {
         .contains(Duration.ofSeconds(44));
     assertThat(LastRehearsal.in(lease).map(it -> it.text(Instant.parse("2027-01-15T12:00:00Z"))))
         .contains("passed 10d ago, with an upgrade to 8.0 (not possible: crash)");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"01, 01, true", "09, 01, true", "01, 09, true", "09, 09, false"})
+  void aResultOutlastsAResizeAndARestoreButNotItsSet(
+      String statefulSet, String map, boolean counts) {
+    createdOn(Kind.STATEFUL_SET, "db", statefulSet);
+    createdOn(Kind.CONFIG_MAP, "db-setkeeper", map);
+    MongoDeployment set =
+        new MongoDeployment.ReplicaSet(
+            fixture.kube(), fixture.runtime(), FakeSet.described("db", "rs0", 3));
+    new LastRehearsal(Instant.parse("2027-01-05T12:00:00Z"), List.of(), List.of(), Optional.empty())
+        .write(set);
+
+    assertThat(LastRehearsal.read(set).isPresent()).isEqualTo(counts);
+  }
+
+  private void createdOn(Kind kind, String name, String day) {
+    ObjectNode object = Meta.create(kind.apiVersion(), kind.kind(), "shop", name);
+    Json.with(object, "metadata").put("creationTimestamp", "2027-01-%sT00:00:00Z".formatted(day));
+    fixture.api().with("GET " + Ref.to(kind, "shop", name).path(), object.toString());
   }
 }

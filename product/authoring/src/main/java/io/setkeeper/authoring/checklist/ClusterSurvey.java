@@ -5,6 +5,7 @@ import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.sharding.PartNames;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.KubeContext;
 import io.setkeeper.remote.cluster.Ref;
@@ -54,6 +55,14 @@ public record ClusterSurvey(
     return read(kube, namespace, deployments, true, now);
   }
 
+  private static Optional<? extends JsonNode> rehearsal(Kube kube, String namespace, String name) {
+    return kube.find(LastRehearsal.lease(namespace, name))
+        .filter(
+            it ->
+                LastRehearsal.isAbout(it, kube, name)
+                    || LastRehearsal.isAbout(it, kube, new PartNames(name).config()));
+  }
+
   private static ClusterSurvey read(
       Kube kube, String namespace, List<String> deployments, boolean mayAddClass, Instant now) {
     Optional<List<JsonNode>> nodes = tried(() -> kube.list(Kind.NODE, ""));
@@ -66,7 +75,7 @@ public record ClusterSurvey(
     tried(
             () ->
                 deployments.stream()
-                    .<JsonNode>flatMap(it -> kube.find(LastRehearsal.lease(namespace, it)).stream())
+                    .<JsonNode>flatMap(it -> rehearsal(kube, namespace, it).stream())
                     .toList())
         .ifPresent(it -> objects.put(Kind.LEASE.kind(), it));
     Map<String, Boolean> authorities = new HashMap<>();

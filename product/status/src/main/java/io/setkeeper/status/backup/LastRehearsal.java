@@ -4,6 +4,7 @@ import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoDeployment;
@@ -13,6 +14,7 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -36,7 +38,25 @@ public record LastRehearsal(
 
   /** Reads it; empty if there is none, or if the user lacks the permission. */
   public static Optional<LastRehearsal> read(MongoDeployment of) {
-    return of.kube().findIfAllowed(lease(of.namespace(), of.name())).flatMap(LastRehearsal::in);
+    return of.kube()
+        .findIfAllowed(lease(of.namespace(), of.name()))
+        .filter(it -> isAbout(it, of.kube(), of.statefulSets().getFirst().name()))
+        .flatMap(LastRehearsal::in);
+  }
+
+  /**
+   * Whether the result on a Lease is about the present set of this name, and not about a deleted
+   * one. A resize recreates the StatefulSet, and an in-place restore the state ConfigMap. Only in a
+   * new set are both younger than the result.
+   */
+  public static boolean isAbout(JsonNode lease, Kube kube, String statefulSet) {
+    Instant finished = in(lease).map(LastRehearsal::finished).orElse(Instant.MIN);
+    String namespace = Json.namespace(lease);
+    return Stream.of(
+            Ref.to(Kind.STATEFUL_SET, namespace, statefulSet),
+            Ref.to(Kind.CONFIG_MAP, namespace, DeclaredSet.recordName(statefulSet)))
+        .flatMap(it -> kube.findIfAllowed(it).stream())
+        .anyMatch(it -> !Meta.created(it).isAfter(finished));
   }
 
   /** The result on a Lease; empty if it is damaged, or has a later format. */
