@@ -9,6 +9,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.HiddenVolume;
 import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.vitals.CertificateStatus;
 import io.setkeeper.status.vitals.VitalsReader;
@@ -75,6 +76,39 @@ class RollOutChecksTest {
       assertThat(
               status.read(FakeSet.NO_MEMBERS, CertificateStatus.UNKNOWN, Instant.EPOCH).warnings())
           .contains(CheckCode.NO_VOLUME.warning("statefulset/db", volume.cause(), volume.remedy()));
+    }
+  }
+
+  @Test
+  void statusNamesTheSettingsInSecretsThatCannotTakeEffect() {
+    try (ProcedureFixture fixture = new ProcedureFixture()) {
+      FakeSet set = new FakeSet(fixture, "db", 3).withPvcs("1Gi");
+      set.annotations().put("setkeeper.io/users", "all");
+      Json.list(set.statefulSet.withObject("/spec/template/spec"), "containers")
+          .add(
+              Json.parse(
+                  """
+                  {"name": "backup", "command": ["java"], "envFrom": [{"secretRef": {"name": "all"}}],
+                   "env": [{"name": "SETKEEPER_BACKUP_OF", "value": "shop/db"}]}"""));
+      fixture
+          .api()
+          .with(
+              "GET /api/v1/namespaces/shop/secrets/all",
+              """
+          {"metadata": {"name": "all"}, "stringData": {"TZ": "Asia/Beijing", "username": "a", "password": "p",
+           "database": "shop", "roles": "read", "connectionOptions": "tls=false"}}""");
+      Json.list(set.mongod(), "args").add("--tlsMode=requireTLS");
+      VitalsReader status =
+          new VitalsReader(
+              fixture.kube(),
+              fixture.runtime(),
+              MongoSet.of(set.statefulSet).orElseThrow(),
+              (_, _) -> fail("no member answers"));
+
+      assertThat(
+              status.read(FakeSet.NO_MEMBERS, CertificateStatus.UNKNOWN, Instant.EPOCH).warnings())
+          .asString()
+          .contains("TZ in Secret all: 'Asia/Beijing'", "Secret all has tls=false");
     }
   }
 }

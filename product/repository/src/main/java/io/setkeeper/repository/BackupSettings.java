@@ -1,6 +1,7 @@
 package io.setkeeper.repository;
 
 import io.setkeeper.core.backup.ArchiveInterval;
+import io.setkeeper.core.backup.BackupTimes;
 import io.setkeeper.core.backup.FileOptions;
 import io.setkeeper.core.backup.PauseWritesSetting;
 import io.setkeeper.core.backup.RestoreTestSetting;
@@ -16,7 +17,6 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.format.DateTimeParseException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -44,12 +44,12 @@ public record BackupSettings(Map<String, String> environment) {
   public static final String PROGRAM = "SETKEEPER_BACKUP_PROGRAM";
 
   /** The time between two base backups, such as {@code 24h}. */
-  public static final String EVERY = "SETKEEPER_BACKUP_EVERY";
+  public static final String EVERY = BackupTimes.EVERY;
 
   /**
    * The target for the recovery time: a period such as {@code 30m}, {@code auto} or {@code none}.
    */
-  public static final String RECOVERY_TIME = "SETKEEPER_BACKUP_RECOVERY_TIME";
+  public static final String RECOVERY_TIME = BackupTimes.RECOVERY_TIME;
 
   /** The VolumeSnapshotClass. Without it, the files are copied. */
   public static final String SNAPSHOT_CLASS = "SETKEEPER_BACKUP_SNAPSHOT_CLASS";
@@ -112,8 +112,6 @@ public record BackupSettings(Map<String, String> environment) {
   private static final String LOOPBACK = "127.0.0.1";
   private static final String MONGOD_HOST = "SETKEEPER_MONGOD_HOST";
   private static final Set<String> ANY_ADDRESS = Set.of("0.0.0.0", "::", "[::]");
-  private static final Duration SHORTEST = Duration.ofMinutes(1);
-  private static final Duration LONGEST = Duration.ofDays(1);
 
   public BackupSettings {
     environment = Map.copyOf(environment);
@@ -179,15 +177,10 @@ public record BackupSettings(Map<String, String> environment) {
   }
 
   public Duration every() {
-    String text = value(EVERY, "24h");
     try {
-      Duration every = period(text);
-      if (every.compareTo(SHORTEST) >= 0 && every.compareTo(LONGEST) <= 0) {
-        return every;
-      }
-      throw new BackupFailure("%s=%s is not between 1m and 24h".formatted(EVERY, text));
-    } catch (DateTimeParseException e) {
-      throw new BackupFailure("%s=%s is not a period such as 24h".formatted(EVERY, text), e);
+      return BackupTimes.every(value(EVERY, "24h"));
+    } catch (IllegalArgumentException e) {
+      throw new BackupFailure(String.valueOf(e.getMessage()), e);
     }
   }
 
@@ -231,10 +224,10 @@ public record BackupSettings(Map<String, String> environment) {
 
   public RecoveryTarget recoveryTarget() {
     String text = value(RECOVERY_TIME, "auto");
-    if (!text.matches("auto|none|([1-9][0-9]{0,3}h)?([1-9][0-9]{0,3}m)?")) {
-      throw new BackupFailure(
-          "%s=%s is invalid: use a period such as 30m or 2h, auto, or none"
-              .formatted(RECOVERY_TIME, text));
+    try {
+      BackupTimes.checkRecoveryTime(text);
+    } catch (IllegalArgumentException e) {
+      throw new BackupFailure(String.valueOf(e.getMessage()), e);
     }
     return switch (text) {
       case "auto" -> new RecoveryTarget.Automatic();
@@ -245,7 +238,7 @@ public record BackupSettings(Map<String, String> environment) {
 
   /** Parses a period, such as {@code 24h} or {@code PT24H}. */
   public static Duration period(String text) {
-    return Duration.parse(text.startsWith("P") ? text : "PT" + text);
+    return BackupTimes.period(text);
   }
 
   /** Where the replay of the oplog stops. */

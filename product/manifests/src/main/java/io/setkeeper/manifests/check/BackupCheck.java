@@ -1,8 +1,5 @@
 package io.setkeeper.manifests.check;
 
-import io.setkeeper.core.backup.ArchiveInterval;
-import io.setkeeper.core.backup.RestoreTestSetting;
-import io.setkeeper.core.backup.Retention;
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.manifests.CheckCode;
@@ -35,18 +32,6 @@ final class BackupCheck implements Check {
         .flatMap(
             container ->
                 finding(set, container)
-                    .or(() -> setting(set, container, Retention.VARIABLE, Retention::parse))
-                    .or(
-                        () ->
-                            setting(
-                                set, container, ArchiveInterval.VARIABLE, ArchiveInterval::parse))
-                    .or(
-                        () ->
-                            setting(
-                                set,
-                                container,
-                                RestoreTestSetting.VARIABLE,
-                                RestoreTestSetting::parse))
                     .or(() -> eviction(set, container))
                     .or(() -> sizeLimit(set, container))
                     .or(() -> tooFewMembers(set))
@@ -71,21 +56,6 @@ final class BackupCheck implements Check {
                     "container %s has another image or other Secrets than container %s: new members may not start from the backup"
                         .formatted(it.name(), backup.name()),
                     "Run setkeeper modernize, which copies them"));
-  }
-
-  private static Optional<Diagnostic> setting(
-      DeclaredSet set, Container container, String variable, Function<String, ?> parser) {
-    try {
-      var _ = container.variable(variable).map(parser);
-      return Optional.empty();
-    } catch (IllegalArgumentException e) {
-      return Optional.of(
-          CheckCode.BACKUP.error(
-              set.item(),
-              "container %s makes no backups, because it can't read its %s"
-                  .formatted(container.name(), variable),
-              String.valueOf(e.getMessage())));
-    }
   }
 
   /** The members of another site may make a lock harmless. */

@@ -132,7 +132,14 @@ public final class Checks {
     return sorted(
         scope,
         Stream.concat(
-            Stream.concat(unmanaged.findings().stream(), ofRouters(seen)),
+            Stream.of(
+                    unmanaged.findings().stream(),
+                    ofRouters(seen),
+                    scope
+                        .objects()
+                        .sets()
+                        .flatMap(it -> BackupSettingCheck.ofSet(it, scope.objects())))
+                .flatMap(it -> it),
             sets.stream()
                 .flatMap(set -> ALL.stream().flatMap(check -> findings(check, set, seen, scope)))));
   }

@@ -13,6 +13,7 @@ import io.setkeeper.manifests.text.ParsedFile;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -112,6 +113,47 @@ class ChecksTest {
         .singleElement()
         .asString()
         .contains("SETKEEPER_BACKUP_RESTORE_TEST", "'never' is neither true nor false");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          TZ: Asia/Shanghai |
+          TZ: CST-8 |
+          TZ: "${ZONE}" |
+          SETKEEPER_BACKUP_EVERY: 6h |
+          SETKEEPER_BACKUP_KEEP: 7d |
+          TZ: Asia/Beijing | TZ in Secret backup: 'Asia/Beijing' is not a name
+          TZ: UTC+8 | UTC+8' is ambiguous
+          SETKEEPER_BACKUP_EVERY: 2d | 2d is not a period
+          SETKEEPER_BACKUP_RECOVERY_TIME: soon | soon is invalid
+          SETKEEPER_BACKUP_PAUSE_WRITES: "1" | 1' is neither true nor false
+          SETKEEPER_BACKUP_VOLUME_LIMIT: 1Gi | 1Gi' is not a number of bytes
+          SETKEEPER_BACKUP_EVRY: 6h | If you mean SETKEEPER_BACKUP_EVERY
+          SETKEEPER_BACKUP_KEEP: 30d | has no effect, because container backup sets it too
+          """)
+  void aSettingInTheBackupsSecretTakesEffectOrIsNamed(String entry, @Nullable String expected) {
+    String backup =
+        """
+              - name: backup
+                image: mongo:8.0
+                command: [java]
+                envFrom: [{secretRef: {name: backup}}]
+                env: [{name: SETKEEPER_BACKUP_OF, value: shop/db}, {name: SETKEEPER_BACKUP_KEEP, value: 7d}]
+          volumeClaimTemplates:
+        """;
+    String text =
+        with("  volumeClaimTemplates:\n", backup)
+            + "\n---\napiVersion: v1\nkind: Secret\nmetadata: {name: backup}\nstringData: {%s}\n"
+                .formatted(entry);
+
+    if (expected == null) {
+      assertThat(findings(text)).isEmpty();
+    } else {
+      assertThat(findings(text)).singleElement().asString().contains(expected);
+    }
   }
 
   @Test

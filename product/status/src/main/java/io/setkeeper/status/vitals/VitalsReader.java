@@ -8,27 +8,32 @@ import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.vitals.DiskUse;
 import io.setkeeper.kubernetes.DiskGrowth;
 import io.setkeeper.manifests.CheckCode;
+import io.setkeeper.manifests.check.BackupSettingCheck;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.ApiException;
+import io.setkeeper.manifests.model.ContainerVariables;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.template.HiddenVolume;
 import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.manifests.users.Declarations;
 import io.setkeeper.mongodb.vitals.MemberWaits;
 import io.setkeeper.mongodb.vitals.VitalSigns;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.remote.cluster.RuntimeTarget;
+import io.setkeeper.remote.cluster.SidecarSecrets;
 import io.setkeeper.status.problem.AppliedRemedies;
 import io.setkeeper.status.problem.RemedyCommands;
 import io.setkeeper.status.problem.SetObjects;
 import io.setkeeper.system.Parallel;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -122,9 +127,27 @@ public final class VitalsReader {
                     CheckCode.NO_VOLUME.warning(
                         "statefulset/" + set.name(), it.cause(), it.remedy()));
     return Stream.concat(
-        hidden.stream(),
+        Stream.concat(hidden.stream(), ofSecrets(statefulSet)),
         new VitalWarnings(statefulSet, members, commands)
             .all(now).stream().map(new AppliedRemedies(objects, commands)::update));
+  }
+
+  /** The settings in Secrets that can't take effect, as far as the user may read those. */
+  private Stream<Diagnostic> ofSecrets(JsonNode statefulSet) {
+    ContainerVariables.Sources sources = SidecarSecrets.readable(kube, set.namespace());
+    String ref = "statefulset/" + set.name();
+    String allowing = commands.setkeeper("tls off --for-clients", ref);
+    try {
+      List<Diagnostic> found = new ArrayList<>();
+      if (set.demandsTls()) {
+        Declarations.withoutTls(statefulSet, sources)
+            .forEach(it -> found.add(Declarations.lockedOut(it, allowing)));
+      }
+      found.addAll(BackupSettingCheck.findings(PodTemplate.of(statefulSet), ref, sources));
+      return found.stream().map(it -> it.code().warning(it.object(), it.cause(), it.remedy()));
+    } catch (ApiException _) {
+      return Stream.empty();
+    }
   }
 
   private List<MemberVitals> queryAll(
