@@ -26,14 +26,18 @@ public final class EvictionAnnotations {
    * @param member the members' StatefulSet or one of their pods, which Autopilot annotates
    */
   public static Map<String, String> forPod(JsonNode spec, JsonNode member) {
-    boolean isAutopilot =
-        Json.at(member, "metadata", "annotations").propertyNames().stream()
-            .anyMatch(it -> it.startsWith("autopilot.gke.io/"));
     String placement = spec.path("nodeSelector").toString() + spec.path("affinity");
     Map<String, String> allowed = new TreeMap<>(ALL);
-    if (isAutopilot && placement.matches(".*(gke-spot|compute-class|pod(Anti)?Affinity).*")) {
+    if (isAutopilot(member)
+        && placement.matches(".*(gke-spot|compute-class|pod(Anti)?Affinity).*")) {
       allowed.remove(SAFE_TO_EVICT);
     }
     return allowed;
+  }
+
+  /** Whether GKE Autopilot has admitted this StatefulSet or pod. */
+  static boolean isAutopilot(JsonNode member) {
+    return Json.at(member, "metadata", "annotations").propertyNames().stream()
+        .anyMatch(it -> it.startsWith("autopilot.gke.io/"));
   }
 }

@@ -5,8 +5,10 @@ import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.PodTemplate;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -48,6 +50,18 @@ public record PlaceholderPod(JsonNode statefulSet, String topologyKey, Duration 
     spec.putArray("containers").add(small("idle"));
     repel(spec, WellKnownKeys.POD_NAME, member);
     repel(spec, Labels.TRIAL_OF, Json.name(statefulSet));
+    fitAutopilot(spec);
+    return pod;
+  }
+
+  /** The same blocker without requests, which the kubelet admits on a node that has none left. */
+  public ObjectNode blockerForFullNode(String name, String node, String member) {
+    ObjectNode pod = blocker(name, node, member);
+    ObjectNode spec = Json.with(pod, "spec");
+    ObjectNode requests =
+        Json.with(Fields.objects(spec, "containers").getFirst(), "resources", "requests");
+    List.copyOf(requests.propertyNames()).forEach(it -> requests.put(it, "0"));
+    fitAutopilot(spec);
     return pod;
   }
 
@@ -74,6 +88,7 @@ public record PlaceholderPod(JsonNode statefulSet, String topologyKey, Duration 
     }
     topologies.stream().filter(terms -> !terms.isEmpty()).forEach(terms -> restrict(spec, terms));
     repel(spec, Labels.TRIAL_OF, Json.name(statefulSet));
+    fitAutopilot(spec);
     return pod;
   }
 
@@ -112,6 +127,22 @@ public record PlaceholderPod(JsonNode statefulSet, String topologyKey, Duration 
     command.forEach(container.putArray("command")::add);
     spec.putArray("containers").add(container);
     return pod;
+  }
+
+  /**
+   * GKE Autopilot refuses a pod with required anti-affinity that requests less than 500m of CPU.
+   */
+  private void fitAutopilot(ObjectNode spec) {
+    List<ObjectNode> containers = Fields.objects(spec, "containers");
+    double cpus =
+        containers.stream()
+            .flatMap(it -> Quantity.exact(Json.text(it, "resources", "requests", "cpu")).stream())
+            .mapToDouble(BigDecimal::doubleValue)
+            .sum();
+    if (EvictionAnnotations.isAutopilot(statefulSet) && cpus < 0.5) {
+      Json.with(containers.getFirst(), "resources", "requests").put("cpu", "500m");
+      Json.with(containers.getFirst(), "resources", "limits").put("cpu", "500m");
+    }
   }
 
   /** It names each resource, so that no default of a LimitRange makes it large. */

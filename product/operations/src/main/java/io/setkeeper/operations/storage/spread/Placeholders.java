@@ -23,8 +23,10 @@ import io.setkeeper.remote.cluster.Ref;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -105,6 +107,71 @@ record Placeholders(Kube kube, Ref statefulSet, boolean isAutomatic) {
     for (String node : move.avoided().values()) {
       create(builder(set, move).blocker(name(number++), node, move.pod()), move);
     }
+  }
+
+  /**
+   * Creates the blockers again that a kubelet has rejected, mostly for lack of room. They request
+   * nothing then, and try their own node, and then the others of their zone. The plan checks them
+   * as it did the first ones.
+   *
+   * @param tried the nodes of earlier calls, to which this one adds
+   * @return whether a node was left to try
+   */
+  boolean retryBlockers(ObservedSet set, Set<String> tried) {
+    boolean hasRetried = false;
+    for (JsonNode pod : pods()) {
+      Move move = RecordedMove.move(Meta.annotation(pod, Annotations.PLACEHOLDER_FOR)).orElse(null);
+      if (move == null || role(pod) != Role.BLOCKER || !new PodObject(pod).hasEnded()) {
+        continue;
+      }
+      Optional<String> node = nodesLike(pod, move).filter(it -> !tried.contains(it)).findFirst();
+      if (node.isEmpty()) {
+        return false;
+      }
+      tried.add(node.get());
+      new PvcDeletion(kube, statefulSet.namespace()).forceDelete(pod);
+      try {
+        create(builder(set, move).blockerForFullNode(Json.name(pod), node.get(), move.pod()), move);
+      } catch (BlockedException _) {
+        // A LimitRange demands requests.
+        tried.remove(node.get());
+        Optional<String> other = nodesLike(pod, move).skip(1).filter(tried::add).findFirst();
+        if (other.isEmpty()) {
+          return false;
+        }
+        create(builder(set, move).blocker(Json.name(pod), other.get(), move.pod()), move);
+      }
+      hasRetried = true;
+    }
+    return hasRetried;
+  }
+
+  /** The node of a blocker, and then the others on which it would have the same effect. */
+  private Stream<String> nodesLike(JsonNode blocker, Move move) {
+    String own = Json.text(blocker, "spec", "nodeName");
+    List<JsonNode> nodes =
+        move.kind() == SinglePoint.Kind.ZONE
+            ? kube.listIfAllowed(Kind.NODE, "").orElse(List.of())
+            : List.of();
+    Map<String, String> wanted = Fields.strings(blocker, "spec", "nodeSelector");
+    Optional<String> zone =
+        nodes.stream()
+            .filter(it -> Json.name(it).equals(own))
+            .findFirst()
+            .map(it -> Meta.labels(it).get(WellKnownKeys.ZONE));
+    Stream<String> others =
+        nodes.stream()
+            .filter(
+                it ->
+                    zone.isPresent() && zone.get().equals(Meta.labels(it).get(WellKnownKeys.ZONE)))
+            .filter(it -> Fields.matches(wanted, Meta.labels(it)))
+            .filter(
+                it ->
+                    Fields.objects(it, "spec", "taints").stream()
+                        .noneMatch(
+                            taint -> Json.text(taint, "key").startsWith("node.kubernetes.io/")))
+            .map(Json::name);
+    return Stream.concat(Stream.of(own), others).distinct();
   }
 
   void createTrials(ObservedSet set, Move move, VolumeReach reach) {

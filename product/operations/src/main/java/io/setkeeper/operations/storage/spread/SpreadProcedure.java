@@ -62,6 +62,7 @@ public final class SpreadProcedure implements SetProcedure {
   private final Map<Move, StepReason> ruledOut = new LinkedHashMap<>();
 
   private final Set<String> moved = new HashSet<>();
+  private final Set<String> retriedNodes = new HashSet<>();
   private final Set<Move> begun = new HashSet<>();
   private final Map<Move, ReplaceProcedure> replacements = new HashMap<>();
 
@@ -258,6 +259,10 @@ public final class SpreadProcedure implements SetProcedure {
       case Next.Finished<SpreadStep> _ -> outcome(set);
       case Next.Wait<SpreadStep>(StepReason why) when state.begun().isEmpty() ->
           InitialSync.inProgress(set, clock.instant()).orElseGet(() -> set.waiting(why));
+      case Next.Halt<SpreadStep>(StepReason why)
+          when why.code() == SpreadPlanReason.BLOCKER_FAILED
+              && placeholders.retryBlockers(set, retriedNodes) ->
+          new StepResult.Waiting(SpreadPlanReason.BLOCKERS_STARTING.with());
       default -> carryOut(next, set, patches, step -> apply(step, set, state), List::of);
     };
   }
@@ -308,6 +313,7 @@ public final class SpreadProcedure implements SetProcedure {
       return new StepResult.Waiting(obstacle.get());
     }
     hasPlaceholders = true;
+    retriedNodes.clear();
     placeholders.createBlockers(set, move);
     return new StepResult.Applied(SpreadMessages.checking(move));
   }

@@ -46,6 +46,9 @@ final class CrowdedSet implements ReplaceClient {
   /** Whether a trial pod finds the node c. */
   Predicate<JsonNode> hasRoom = _ -> true;
 
+  /** Whether the kubelet admits a blocker. */
+  Predicate<JsonNode> admits = _ -> true;
+
   /** Where the successor of db-2 is scheduled. */
   String successorsNode = "c";
 
@@ -127,7 +130,9 @@ final class CrowdedSet implements ReplaceClient {
   private void schedule(ObjectNode pod) {
     created.add(pod.deepCopy());
     Json.with(pod, "metadata").put("creationTimestamp", now.toString());
-    if (Json.has(pod, "spec", "nodeName") || hasRoom.test(pod)) {
+    if (Json.has(pod, "spec", "nodeName") && !admits.test(pod)) {
+      Json.with(pod, "status").put("phase", "Failed").put("reason", "OutOfcpu");
+    } else if (Json.has(pod, "spec", "nodeName") || hasRoom.test(pod)) {
       Json.preset(Json.with(pod, "spec"), "nodeName", "c");
       Json.with(pod, "status").put("phase", "Running");
     } else {

@@ -7,6 +7,7 @@ import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.core.plan.OperationMarks;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.spread.Move;
+import io.setkeeper.core.plan.spread.SpreadPlanReason;
 import io.setkeeper.core.quorum.SinglePoint;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.Operation;
@@ -30,10 +31,12 @@ import io.setkeeper.operations.storage.resize.VoteHold;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -349,6 +352,60 @@ class SpreadProcedureTest {
     }
     assertThat(fixture.api().requests())
         .allMatch(it -> it.startsWith("GET") || it.contains("data-db-2-trial"));
+  }
+
+  @Test
+  void onAFullNodeTheBlockerRequestsNothing() {
+    set.admits = it -> it.at("/spec/containers/0/resources/requests/cpu").asString().equals("0");
+
+    assertThat(run()).endsWith(DONE);
+  }
+
+  @Test
+  void aNodeThatAdmitsNoBlockerHaltsTheMove() {
+    set.admits = _ -> false;
+
+    assertThat(run().getLast()).asString().contains(SpreadPlanReason.BLOCKER_FAILED.name());
+    assertThat(deleted()).isEmpty();
+  }
+
+  @Test
+  void aRejectedBlockerTriesTheOtherNodesOfItsZone() {
+    String node =
+        "{\"metadata\": {\"name\": \"%s\", \"labels\": {\"topology.kubernetes.io/zone\": \"%s\"}}}";
+    fixture
+        .api()
+        .with(
+            "GET /api/v1/nodes",
+            "{\"items\": [%s, %s, %s]}"
+                .formatted(
+                    node.formatted("b", "x"), node.formatted("c", "y"), node.formatted("d", "x")));
+    set.admits = _ -> false;
+    Placeholders placeholders =
+        new Placeholders(fixture.kube(), fixture.patches().statefulSet(), false);
+    placeholders.createBlockers(
+        set.read(),
+        new Move(Move.Way.POD, SinglePoint.Kind.ZONE, 2, "db-2", "old-pod", Map.of("x", "b"), 1));
+    Set<String> tried = new HashSet<>();
+
+    List<Boolean> results =
+        Stream.generate(() -> placeholders.retryBlockers(set.read(), tried)).limit(3).toList();
+
+    assertThat(results).containsExactly(true, true, false);
+    assertThat(set.created)
+        .map(it -> Json.text(it, "spec", "nodeName"))
+        .containsExactly("b", "b", "d");
+  }
+
+  @Test
+  void onAutopilotEveryPlaceholderRequestsEnoughCpuForItsAntiAffinity() {
+    set.set.annotations().put("autopilot.gke.io/warden-version", "3");
+
+    assertThat(run()).endsWith(DONE);
+
+    assertThat(set.created)
+        .map(it -> it.at("/spec/containers/0/resources/requests/cpu").asString(""))
+        .containsExactly("500m", "500m", "500m");
   }
 
   private void automate() {
