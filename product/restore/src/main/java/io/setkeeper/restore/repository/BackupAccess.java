@@ -2,6 +2,7 @@ package io.setkeeper.restore.repository;
 
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.CloudIdentity;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.pod.PodReferences;
@@ -48,6 +49,10 @@ record BackupAccess(
     Map<String, String> missing = new TreeMap<>(access.variables());
     missing.remove(Repository.READ_ONLY);
     String address = missing.getOrDefault(ADDRESS, "");
+    if (hasOtherAccess) {
+      // Only the region in the address counts, not the role.
+      new CloudIdentity.Aws("", "").storageVariables(address).forEach(missing::putIfAbsent);
+    }
     // A set that was separated keeps its repository, so its Secret has the parent's address.
     Optional<String> suffix = SeparateRepository.suffixIn(container).filter(address::endsWith);
     String parent = address.substring(0, address.length() - suffix.orElse("").length());

@@ -197,6 +197,21 @@ class SetRebuilderTest {
   }
 
   @Test
+  void backupsWithACloudIdentityGetTheRegionOfTheirAddress() {
+    ObjectNode withIdentity = parse(STATEFUL_SET).getFirst().asObject();
+    BackupIdentity.addTo(
+        PodEditor.of(withIdentity), new CloudIdentity.Aws("arn:aws:iam::1:", "backups"));
+    statefulSet = withIdentity.toString();
+    backups = RestoreRequest.BackupMode.SEPARATE;
+    access =
+        Map.of(
+            "RESTIC_REPOSITORY", "s3:s3.ap-east-1.amazonaws.com/shop", "RESTIC_PASSWORD", "sesame");
+
+    assertThat(values(rebuild(false), Kind.SECRET, "mongo-backup"))
+        .containsEntry("AWS_REGION", "ap-east-1");
+  }
+
+  @Test
   void allThatThePodsNeedIsRecreated() {
     assertThat(rebuild(false).original().around())
         .extracting(it -> it.ref().type().singular() + "/" + it.ref().name())
