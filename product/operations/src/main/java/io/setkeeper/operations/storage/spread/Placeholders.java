@@ -167,9 +167,9 @@ record Placeholders(Kube kube, Ref statefulSet, boolean isAutomatic) {
             .filter(it -> Fields.matches(wanted, Meta.labels(it)))
             .filter(
                 it ->
-                    Fields.objects(it, "spec", "taints").stream()
-                        .noneMatch(
-                            taint -> Json.text(taint, "key").startsWith("node.kubernetes.io/")))
+                    Fields.objects(it, "status", "conditions").stream()
+                        .filter(condition -> Json.text(condition, "type").equals("Ready"))
+                        .allMatch(ready -> Json.text(ready, "status").equals("True")))
             .map(Json::name);
     return Stream.concat(Stream.of(own), others).distinct();
   }
