@@ -12,6 +12,7 @@ StatefulSets, so it works once, also with --reuse-values.
 {{- include "setkeeper.observe" . -}}
 {{- include "setkeeper.divide" . -}}
 {{- if .Live.hasCluster -}}
+{{- include "setkeeper.requireNoBitnami" . -}}
 {{- include "setkeeper.requireSameKind" . -}}
 {{- if .Parts -}}
 {{- range list "Removed" "FormerShards" "FreshShards" }}{{ include (print "setkeeper.require" .) $ }}{{ end -}}

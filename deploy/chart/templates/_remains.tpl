@@ -24,13 +24,45 @@ replacing it, or its claims are left from an earlier release.
 {{- end -}}
 {{- end }}
 
+{{/*
+Stops the upgrade that adds this chart to a release with Bitnami's MongoDB. The chart can't see whether that subchart stays. If
+it goes, Helm deletes its objects, and a standalone's PVC is one of them.
+*/}}
+{{- define "setkeeper.requireNoBitnami" -}}
+{{- if and .Release.IsUpgrade (not .Live.mongod) -}}
+{{- $namespace := .Release.Namespace -}}
+{{- $objects := .Live.sets -}}
+{{- if .Capabilities.APIVersions.Has "apps/v1/Deployment" }}{{ $objects = concat $objects ((lookup "apps/v1" "Deployment" $namespace "").items | default list) }}{{ end -}}
+{{- $found := list -}}
+{{- $steps := list -}}
+{{- range concat $objects ((lookup "v1" "PersistentVolumeClaim" $namespace "").items | default list) -}}
+{{- $labels := .metadata.labels | default dict -}}
+{{- $annotations := .metadata.annotations | default dict -}}
+{{- $isMongoDb := or (regexMatch "^mongodb(-sharded)?-[0-9]" (get $labels "helm.sh/chart")) (eq (get $labels "app.kubernetes.io/component") "mongodb") -}}
+{{- if and $isMongoDb (eq (get $annotations "meta.helm.sh/release-name") $.Release.Name) (not (include "setkeeper.isOfRelease" (list $ .))) -}}
+{{- $found = append $found (print .kind " " .metadata.name) -}}
+{{- if and (eq .kind "PersistentVolumeClaim") (ne (get $annotations "helm.sh/resource-policy") "keep") -}}
+{{- $steps = append $steps (printf "Protect the volume: kubectl annotate --overwrite -n %s pvc/%s helm.sh/resource-policy=keep" $namespace .metadata.name) -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- $token := print "empty-set/" (include "setkeeper.name" .) -}}
+{{- if and $found (not (.Values.join).seeds) (ne (.Values.confirm | default "") $token) -}}
+{{- $steps = append $steps (printf "Keep that subchart until you have migrated its data (docs/deploy/migrate.md#bitnami). To start with an empty set instead, set confirm=%s" $token) -}}
+{{- end -}}
+{{- with $steps -}}
+{{- fail (printf "the release %s/%s has Bitnami's MongoDB (%s). Without that subchart, Helm deletes these objects, and the new set does not get their data.\n- %s" $namespace $.Release.Name (join ", " $found) (join "\n- " .)) -}}
+{{- end -}}
+{{- end -}}
+{{- end }}
+
 {{/* "true" if this chart has made a StatefulSet for this release. Takes the root and the StatefulSet. */}}
 {{- define "setkeeper.isOfRelease" -}}
 {{- $root := first . -}}
 {{- $set := last . -}}
 {{- $annotations := $set.metadata.annotations | default dict -}}
 {{- $applied := get $annotations "chart.setkeeper.io/applied-values" | default "{}" | fromJson -}}
-{{- $isOfOlderChart := and (not $applied) (eq $set.metadata.name $root.Release.Name) (eq (toString $set.spec.template.spec.serviceAccountName) (print $root.Release.Name "-setkeeper")) -}}
+{{- $isOfOlderChart := and (not $applied) (eq $set.metadata.name $root.Release.Name) (eq (dig "spec" "template" "spec" "serviceAccountName" "" $set) (print $root.Release.Name "-setkeeper")) -}}
 {{- $isOfCluster := and (not $applied) (eq (dig "metadata" "labels" "setkeeper.io/cluster" "" $set) (include "setkeeper.sharedName" $root)) -}}
 {{- if and (eq (get $annotations "meta.helm.sh/release-name") $root.Release.Name) (or $isOfOlderChart $isOfCluster (eq (toString $applied.chart) $root.Chart.Name)) }}true{{ end -}}
 {{- end }}

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The test of an upgrade, for which the chart reads the StatefulSet in the cluster. */
 class UpgradeTest {
@@ -191,5 +192,33 @@ class UpgradeTest {
                 .findValue("envFrom"))
         .map(it -> it.path("prefix").asString("") + it.at("/secretRef/name").asString())
         .containsExactly("d", "SECOND_e");
+  }
+
+  @Test
+  void thePvcOfBitnamisSubchartIsProtectedAlsoAfterAConfirmationOrForAMigration() {
+    Release release =
+        Release.ofOlderChart().withoutStatefulSet().with("PersistentVolumeClaim", "old", "{}");
+    ObjectNode pvc = release.object("PersistentVolumeClaim old").withObject("metadata");
+    assertThat(release.upgrade().replicas()).as("the application's own PVC").isEqualTo(3);
+
+    pvc.withObject("labels").put("helm.sh/chart", "mongodb-16.5.45");
+    String protect = "pvc/old helm.sh/resource-policy=keep";
+    assertStops(release, protect, "confirm=empty-set/mongo");
+    assertStops(release, protect, EIGHT, "join.seeds[0]=old");
+
+    pvc.withObject("annotations").put("helm.sh/resource-policy", "keep");
+    assertStops(release, "migrate.md#bitnami");
+    assertThat(release.upgrade("confirm=empty-set/mongo").replicas()).isEqualTo(3);
+    assertThat(release.upgrade(EIGHT, "join.seeds[0]=old").notes()).contains("joins");
+  }
+
+  @Test
+  void theStatefulSetOfBitnamisSubchartIsNotTakenForTheChartsOwn() {
+    Release release = Release.ofOlderChart();
+    release.mongod().put("name", "mongodb");
+    Documents.pod(release.objects()).put("serviceAccountName", "mongo");
+    release.statefulSet().withObject("/metadata/labels").put("helm.sh/chart", "mongodb-16.5.45");
+
+    assertStops(release, "has Bitnami's MongoDB (StatefulSet mongo)");
   }
 }
