@@ -34,6 +34,7 @@ These ServiceAccounts are the backups' principals in the pool {{ trimPrefix "gke
 
 {{ if hasPrefix "arn:" $identity -}}
 It needs s3:ListBucket and s3:GetBucketLocation on the bucket, and s3:GetObject, s3:PutObject and s3:DeleteObject on the repository's objects.
+The Secret {{ .Values.backup.secret }} needs AWS_REGION, such as eu-west-1. Without it, the backups ask the global STS, which fails in opt-in regions and without internet access.
 {{- else if hasPrefix "gke:" $identity -}}
 They need roles/storage.objectUser on the bucket.
 {{- else -}}

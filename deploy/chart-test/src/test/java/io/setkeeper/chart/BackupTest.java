@@ -122,6 +122,12 @@ class BackupTest {
   }
 
   @Test
+  void onAwsTheNotesAskForTheRegionOfTheSts() {
+    assertThat(Chart.notes("backup.secret=backups", "backup.identity=arn:aws:iam::1:role/shop"))
+        .contains("The Secret backups needs AWS_REGION");
+  }
+
+  @Test
   void onGkeEachSetOfAClusterIsNamedAsAPrincipal() {
     String[] values = {
       "backup.secret=backups", "backup.identity=gke:acme-prod", "sharding.shards=1"
