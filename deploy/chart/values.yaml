@@ -5,6 +5,10 @@
 # For a parent chart that names it as the `condition` of this dependency.
 enabled: true
 
+# The chart applies none of Helm's `global` values. It refuses a global storage class, registry or pull Secret until its own value for
+# that is set, or this is true.
+ignoreGlobal: false
+
 # The StatefulSet and its Service are named RELEASE, or RELEASE-nameOverride, or fullnameOverride. The name can't change after the
 # set was created.
 nameOverride: ""
@@ -156,7 +160,7 @@ tls:
   # Whether the sidecars introduce a new CA in steps (docs/security/tls.md#when-the-issuers-ca-changes). A change restarts the pods.
   # Empty: true with `issuer` or `clusterIssuer`, but a running set that Helm can see stays as it is.
   activeSecret:
-  # Further DNS names in a generated or issued certificate. With `generate`, they apply only when the Secret is created.
+  # Further DNS names in a generated or issued certificate. With `generate`, delete the Secret RELEASE-tls before you add one.
   extraNames: []
   # Whether clients need no certificate of their own. Empty: false with `secret`, and true otherwise.
   clientsWithoutCertificates:
@@ -237,7 +241,7 @@ backup:
     # The size of its PVC, which `helm uninstall` deletes. none: the disk of the node. Empty: 1.5 times the largest `storage.size`, but
     # none up to 20Gi, for static volumes, and if `workVolume.size` is none. An existing PVC only changes if this is larger, or none.
     volumeSize: ""
-    # Empty: `storage.className`. An existing PVC keeps its class.
+    # Empty: `storage.className`. To change it, delete the PVC first.
     className: ""
     resources:
       requests: {cpu: 50m, memory: 1Gi}

@@ -67,13 +67,12 @@ StatefulSet. One that has never joined is `outside` once it has the order to dra
 {{- end -}}
 {{- end }}
 
-{{/* Stops if the certificate lacks the names of a new part. Helm can't parse one, but its bytes have the names as text. */}}
+{{/* Stops if the certificate lacks the names of a new part. */}}
 {{- define "setkeeper.requireCovered" -}}
 {{- $secret := include "setkeeper.tlsSecret" . -}}
 {{- $source := include "setkeeper.certificateSource" . -}}
 {{- if and $secret (not .Live.set) (ne $source "cert-manager") (not (has "--tlsAllowInvalidHostnames" (.Values.mongod.args | default list))) -}}
-{{- $file := include "setkeeper.liveSecret" (list . $secret) | fromJson | dig "data" .Values.tls.certificate "" | b64dec -}}
-{{- $certificate := regexFind "BEGIN CERTIFICATE-----[^-]+" $file | trimPrefix "BEGIN CERTIFICATE-----" | nospace | b64dec -}}
+{{- $certificate := include "setkeeper.liveCertificate" . -}}
 {{- $domain := printf ".%s.%s.svc.%s" (include "setkeeper.name" .) .Release.Namespace .Values.clusterDomain -}}
 {{- if and $certificate (not (contains $domain $certificate)) -}}
 {{- $remedy := printf "Run setkeeper rotate certificates -n %s cluster/%s first, and add at most 16 shards at a time" .Release.Namespace (include "setkeeper.sharedName" .) -}}

@@ -26,6 +26,7 @@ StatefulSets, so it works once, also with --reuse-values.
 {{- else -}}
 {{- include "setkeeper.checkArgo" . -}}
 {{- end -}}
+{{- include "setkeeper.requireEffect" . -}}
 {{- end }}
 
 {{/* Runs the checks. Takes the contexts whose StatefulSets exist. A problem of several parts appears once, after their names. */}}

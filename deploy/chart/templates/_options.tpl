@@ -115,6 +115,12 @@ Warning: {{ $server }} does not start with an option that it lacks, and {{ $flag
 {{- if not (regexMatch "^/data/db(/|$)|\\$\\(" (get $given "dbpath" | default "/data/db")) -}}
 {{- $errors = append $errors "--dbpath is not on the volume at /data/db, so the data would be lost with the pod. Remove it" -}}
 {{- end -}}
+{{- with ((.Values.mongod.resources).limits).memory -}}
+{{- $limit := float64 . | default (include "setkeeper.bytes" . | float64) -}}
+{{- if and $limit (ge (get $given "wiredTigerCacheSizeGB" | float64 | mulf 1073741824) $limit) -}}
+{{- $errors = append $errors (printf "--wiredTigerCacheSizeGB is not below the memory limit of %v, so mongod would be killed as its cache fills. Remove it, and mongod sizes the cache by the limit; or raise %sresources.limits.memory" . (($.Part).values | default "mongod.")) -}}
+{{- end -}}
+{{- end -}}
 {{- if hasKey $given "bind_ip" }}
 Warning: --bind_ip in {{ $place }} has no effect beside the chart's --bind_ip_all. To restrict clients, use networkPolicy.
 {{- end -}}

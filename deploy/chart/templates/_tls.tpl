@@ -29,6 +29,12 @@
 {{- end -}}
 {{- end }}
 
+{{/* The bytes of the certificate in that Secret; empty if it is missing. Helm can't parse them, but they have the DNS names as text. */}}
+{{- define "setkeeper.liveCertificate" -}}
+{{- $file := include "setkeeper.liveSecret" (list . (include "setkeeper.tlsSecret" .)) | fromJson | dig "data" .Values.tls.certificate "" | b64dec -}}
+{{- regexFind "BEGIN CERTIFICATE-----[^-]+" $file | trimPrefix "BEGIN CERTIFICATE-----" | nospace | b64dec -}}
+{{- end }}
+
 {{/* The Secret into which the sidecars copy that one; empty if there is none. By default, running pods keep their volume. */}}
 {{- define "setkeeper.activeTlsSecret" -}}
 {{- include "setkeeper.observe" . -}}

@@ -13,6 +13,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -74,11 +75,8 @@ final class Chart {
     return printed.substring(printed.lastIndexOf("NOTES:"));
   }
 
-  /**
-   * Copies the chart. The library prints only the notes, so these get the StatefulSet, the
-   * NetworkPolicy, the objects of the restore test and the generated Secrets.
-   */
-  private static Path printingCopy() throws IOException {
+  /** Copies the chart. The library prints only the notes, so these get the templates' objects. */
+  private static Path printingCopy(List<String> templates) throws IOException {
     Path copy = Path.of("target/printing-chart");
     try (Stream<Path> files = Files.walk(DIRECTORY)) {
       for (Path file : files.toList()) {
@@ -90,22 +88,41 @@ final class Chart {
     }
     Files.writeString(
         copy.resolve("templates/NOTES.txt"),
-        MANIFEST
-            + "{{ include (print .Template.BasePath \"/statefulset.yaml\") . }}\n"
-            + "{{ include (print .Template.BasePath \"/network-policy.yaml\") . }}\n"
-            + "{{ include (print .Template.BasePath \"/restore-test.yaml\") . }}\n"
-            + "{{ include (print .Template.BasePath \"/secrets.yaml\") . }}",
+        templates.stream()
+            .map("{{ include (print .Template.BasePath \"/%s\") . }}"::formatted)
+            .collect(Collectors.joining("\n", MANIFEST, "")),
         StandardOpenOption.APPEND);
     return copy;
   }
 
   /**
    * Returns the notes of `helm upgrade` for the release of a cluster, then {@link #MANIFEST} and
-   * the objects of {@link #printingCopy}.
+   * the StatefulSet, the NetworkPolicy, the objects of the restore test and the generated Secrets.
    */
   static String upgrade(Cluster cluster, String... values) throws IOException {
+    return upgrade(
+        cluster,
+        List.of("statefulset.yaml", "network-policy.yaml", "restore-test.yaml", "secrets.yaml"),
+        values);
+  }
+
+  /** Returns the text of all objects that `helm upgrade` would apply. */
+  static String manifest(Cluster cluster, String... values) throws IOException {
+    try (Stream<Path> files = Files.list(DIRECTORY.resolve("templates"))) {
+      List<String> templates =
+          files
+              .map(it -> it.getFileName().toString())
+              .filter(it -> it.endsWith(".yaml"))
+              .sorted()
+              .toList();
+      return upgrade(cluster, templates, values).split(MANIFEST, 2)[1];
+    }
+  }
+
+  private static String upgrade(Cluster cluster, List<String> templates, String... values)
+      throws IOException {
     UpgradeCommand command =
-        new Helm(printingCopy())
+        new Helm(printingCopy(templates))
             .upgrade()
             .dryRun()
             .withDryRunOption(DryRun.SERVER)

@@ -34,9 +34,17 @@ final class Cluster implements AutoCloseable {
     answer("/apis", "APIGroupList").putArray("groups");
     objects.values().forEach(this::add);
     // An upgrade may add the first object of these kinds.
+    answer(discover("apps/v1", "StatefulSet"), "StatefulSetList")
+        .put("apiVersion", "apps/v1")
+        .withArray("items");
     var _ = discover("batch/v1", "CronJob");
     var _ = discover("batch/v1", "Job");
     var _ = discover("v1", "PersistentVolumeClaim");
+    var _ = discover("v1", "ConfigMap");
+    var _ = discover("coordination.k8s.io/v1", "Lease");
+    var _ = discover("monitoring.coreos.com/v1", "PrometheusRule");
+    var _ = discover("rbac.authorization.k8s.io/v1", "ClusterRole");
+    var _ = discover("rbac.authorization.k8s.io/v1", "ClusterRoleBinding");
     answer("/api/v1/namespaces/shop/secrets", "SecretList").putArray("items").add(record());
     answers.forEach((path, answer) -> api.with("GET " + path, answer.toString()));
   }

@@ -88,6 +88,13 @@ record Release(Map<String, ObjectNode> objects, String notes) {
     return this;
   }
 
+  /** Returns the objects that a new set may find: none with pods or data. */
+  Map<String, ObjectNode> withoutPods() {
+    Map<String, ObjectNode> others = new TreeMap<>(objects);
+    others.keySet().removeIf(it -> it.matches("(StatefulSet|PersistentVolumeClaim) .*"));
+    return others;
+  }
+
   /** Renames the StatefulSet, so that the release has none. */
   Release withoutStatefulSet() {
     statefulSet().putObject("metadata").put("name", "other");

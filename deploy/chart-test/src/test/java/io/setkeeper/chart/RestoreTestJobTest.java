@@ -28,7 +28,7 @@ class RestoreTestJobTest {
 
   /** Adds backups to a running set. */
   private static Release added(String values) {
-    return rendered(values).upgrade(split(BACKUPS + values));
+    return rendered(values + " backup.snapshotClass=").upgrade(split(BACKUPS + values));
   }
 
   private static JsonNode template(Release release) {

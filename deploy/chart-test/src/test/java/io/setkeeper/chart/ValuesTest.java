@@ -8,6 +8,7 @@ import java.util.SequencedSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -51,11 +52,17 @@ class ValuesTest {
             "chart requires kubeVersion: >=1.20.0-0 which is incompatible with Kubernetes v1.19.0");
   }
 
-  @Test
-  void theSchemaHasTheValuesThatThereAreAndNoOther() {
+  /** Returns the chart's own values, as JSON pointers. */
+  static SequencedSet<String> described() {
     SequencedSet<String> described = new LinkedHashSet<>();
     schema("", Documents.read(Chart.DIRECTORY.resolve("values.schema.json")), described);
     described.remove("/global");
+    return described;
+  }
+
+  @Test
+  void theSchemaHasTheValuesThatThereAreAndNoOther() {
+    SequencedSet<String> described = described();
     SequencedSet<String> given = new LinkedHashSet<>();
     values("", Documents.read(Chart.DIRECTORY.resolve("values.yaml")), described, given);
     assertThat(given).containsExactlyElementsOf(described);
@@ -82,5 +89,36 @@ class ValuesTest {
           .properties()
           .forEach(p -> values(path + "/" + p.getKey(), p.getValue(), described, into));
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "global.storageClass=fast, storage.className=fast",
+    "global.defaultStorageClass=fast, ignoreGlobal=true",
+    "global.imageRegistry=mirror, mongod.image=mirror/mongo:8.0 keeper.image=mirror/keeper:1",
+    "global.imagePullSecrets[0]=mirror, imagePullSecrets[0]=mirror",
+    "global.namespaceOverride=other, ignoreGlobal=true",
+    "backup.keep=30d, backup.secret=a",
+    "backup.identity=gke:acme-prod, backup.secret=a",
+    "backup.second.secret=b, backup.secret=a",
+    "backup.second.passwordSecret=c, backup.secret=a backup.second.secret=b",
+    "sharding.routers.replicas=3, sharding.shards=1"
+  })
+  void aValueWithoutEffectIsRefusedByNameUntilItsRemedyIsSet(String value, String remedy) {
+    assertThatThrownBy(() -> Chart.render("mongo", "1.31.0", value))
+        .hasMessageContainingAll(
+            "- " + value.replaceFirst("[\\[=].*", ":"), "would have no effect");
+    assertThat(Chart.render("mongo", "1.31.0", (value + " " + remedy).split(" ", -1))).isNotEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"2Gi", "2000M", "2147483648"})
+  void theCacheMustFitTheMemoryLimit(String memory) {
+    String limit = "mongod.resources.limits.memory=" + memory;
+    String cache = "mongod.args[0]=--wiredTigerCacheSizeGB=";
+
+    assertThatThrownBy(() -> Chart.render("mongo", "1.31.0", limit, cache + 2))
+        .hasMessageContaining("raise mongod.resources.limits.memory");
+    assertThat(Chart.render("mongo", "1.31.0", limit, cache + 1.5)).isNotEmpty();
   }
 }

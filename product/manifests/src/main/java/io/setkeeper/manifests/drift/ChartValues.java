@@ -34,7 +34,7 @@ public record ChartValues(Patch patch, JsonNode statefulSet, LiveNamespace live)
       List.of(
           """
           affinity auth backup clusterDomain commonAnnotations commonLabels confirm
-          disruptionBudget enabled external fullnameOverride global imagePullSecrets ipFamilies join
+          disruptionBudget enabled external fullnameOverride global ignoreGlobal imagePullSecrets ipFamilies join
           keeper labels maintenance memberNames mongod monitoring nameOverride networkPolicy nodeSelector oplog podAnnotations
           podLabels podManagementPolicy podSecurityContext primaryService priorityClassName
           replicaSet replicas roles service serviceAccount sharding statefulSet storage
