@@ -1,5 +1,5 @@
-# A new set like that of `setkeeper create`: with authentication, TLS, a user for the application, and requests and limits. Copy this file,
-# and change it. values.yaml describes each value.
+# The defaults of a new set as explicit values, except that the user's database is app. The chart reads its default resources from this
+# file, so change only a copy. values.yaml describes each value.
 mongod:
   # mongod sizes its cache by the memory limit. A CPU limit would delay heartbeats.
   resources:

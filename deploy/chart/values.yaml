@@ -1,6 +1,4 @@
-# Each value is described here and validated by values.schema.json. The defaults render the same objects as
-# deploy/manifests, under the name of the release and with narrower API access.
-# values-production.yaml has the values for a new, secure set.
+# Each value is described here and validated by values.schema.json. A new set gets the defaults of `setkeeper create`: see `secureDefaults`.
 
 # For a parent chart that names it as the `condition` of this dependency.
 enabled: true
@@ -8,6 +6,11 @@ enabled: true
 # The chart applies none of Helm's `global` values. It refuses a global storage class, registry or pull Secret until its own value for
 # that is set, or this is true.
 ignoreGlobal: false
+
+# Whether `auth`, `tls`, `users`, `mongod.image` and the containers' resources get the defaults of `setkeeper create` where they are
+# empty (docs/deploy/helm.md#defaults). Empty: true for a new set, and a running set keeps what it has. `helm template` and Argo CD
+# can't tell which it is, so they need a value.
+secureDefaults:
 
 # The StatefulSet and its Service are named RELEASE, or RELEASE-nameOverride, or fullnameOverride. The name can't change after the
 # set was created.
@@ -73,11 +76,11 @@ sharding:
 
 mongod:
   # MongoDB 5.0 or later; 4.4 for an existing set. Upgrade it in a separate step. Empty: docker.io/library/mongo:8.0.40 for a
-  # new set, and a running set keeps its image. Argo CD needs a value, and `helm template` gives mongo.
+  # new set, and a running set keeps its image. Argo CD needs a value, and `helm template` gives mongo without `secureDefaults`.
   image: ""
   # Empty: Kubernetes chooses by the tag.
   pullPolicy: ""
-  # Additional arguments for mongod, such as ["--wiredTigerCacheSizeGB", "2"]. The chart refuses those with which mongod
+  # Additional arguments for mongod, such as ["--slowms", "200"]. The chart refuses those with which mongod
   # would not work, and warns of unknown ones (docs/reference/checks.md#options-of-mongod-and-mongos).
   args: []
   # Its environment variables. Backups and routers inherit GLIBC_TUNABLES (docs/deploy/scheduling.md#linux-kernels).
@@ -90,7 +93,7 @@ mongod:
   restartProbe: true
   # Whether mongod uses IPv6, too (--ipv6). It must, if the pods' first or only address is IPv6 (docs/deploy/networking.md#ipv6).
   ipv6: false
-  # Without a memory limit, mongod uses about half of its node's memory for its cache.
+  # Empty: 500m of CPU and 2Gi of memory, which is also the limit. mongod sizes its cache by the limit, or else by its node's memory.
   resources: {}
   # The security context of mongod's container, as the Pod Security Standard "restricted" demands it. 999 is the user in
   # MongoDB's image. mongod must own its files, so a release whose mongods run as root ignores this and
@@ -120,6 +123,7 @@ keeper:
   nativeSidecar: auto
   # Additional settings, as environment variables (docs/reference/sidecar.md), such as {SETKEEPER_LOG_FORMAT: json}.
   env: {}
+  # Empty: 50m of CPU and 160Mi of memory, with a limit of 256Mi.
   resources: {}
 
 # The names of image pull Secrets in the namespace of the release.
@@ -137,11 +141,11 @@ storage:
 
 auth:
   # The name of a Secret with the keys `username`, `password` and `key`. The first two are the sidecars' user, which
-  # they create with the role root in a set without users. `key` is the key file of the mongods. Empty: no
-  # authentication, unless `generate` is set.
+  # they create with the role root in a set without users. `key` is the key file of the mongods. Empty: see
+  # `generate`.
   secret: ""
-  # Whether the chart generates that Secret, as RELEASE-auth, if `secret` is empty.
-  generate: false
+  # Whether the chart generates that Secret, as RELEASE-auth, if `secret` is empty. false: no authentication. Empty: true for a new set.
+  generate:
   # "required", or "transition" (--transitionToAuth): authentication is optional. To enable or disable it, a running set
   # must pass through "transition". `setkeeper auth` performs these steps for you.
   mode: required
@@ -152,7 +156,8 @@ tls:
   # unless one of the next four values creates the Secret RELEASE-tls.
   secret: ""
   # Whether the chart generates a CA and a certificate, if no other value names a source. `setkeeper rotate certificates` renews them.
-  generate: false
+  # Empty: true for a new set.
+  generate:
   # cert-manager issues and renews the certificate: with a new CA, or with the Issuer or ClusterIssuer of this name.
   certManager: false
   issuer: ""
@@ -176,6 +181,7 @@ tls:
 # The users of applications. KEY gets the Secret RELEASE-KEY with a generated password, and the Secret RELEASE-KEY-connection for
 # the application. `name` is the user's name, if that is not KEY. `secret` names a Secret of your own instead. false removes a key.
 # `connectionOptions` adds driver options to those for a fast failover, which every new user gets.
+# Empty: a new set with authentication gets the user app, with readWrite on the database that has the set's name.
 #   app: {database: shop, roles: [readWrite, read@reports], connectionOptions: "appName=shop&maxPoolSize=20"}
 #   billing: {secret: billing-user}
 users: {}
@@ -263,6 +269,7 @@ backup:
   snapshotClass: ""
   # A restore test starts a mongod with a cache of 0.25 GiB. A very large write needs a larger cache, and a
   # memory limit of 2.5 GiB or more. With `restoreTestJob` and no work volume, `requests` get 2Gi of ephemeral-storage by default.
+  # Empty: 50m of CPU and 1Gi of memory, with a limit of 2560Mi.
   resources: {}
   workVolume:
     # The size of the backups' scratch volume, which exists as long as the pod. docs/backup/configure.md#disk-space says what it needs.

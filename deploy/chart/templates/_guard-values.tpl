@@ -42,6 +42,12 @@ backup.second.secret: there are no backups. Set backup.secret, or remove it.
 {{- if and ($backup.second).passwordSecret (not ($backup.second).secret) }}
 backup.second.passwordSecret: there is no second repository. Set backup.second.secret, or remove it.
 {{- end -}}
+{{- if and (eq (toString .Values.auth.mode) "transition") (not (include "setkeeper.authSecret" .)) (not (kindIs "bool" .Values.auth.generate)) }}
+auth.mode: there is no key file. Set auth.generate=true or auth.secret; or auth.generate=false to run without authentication.
+{{- end -}}
+{{- if and (ne (include "setkeeper.tlsMode" .) "requireTLS") (not (include "setkeeper.tlsSecret" .)) (not (kindIs "bool" .Values.tls.generate)) }}
+tls.mode: there is no certificate. Set tls.generate=true or tls.secret; or tls.generate=false to run without TLS.
+{{- end -}}
 {{- if not (or $sharding.shards $sharding.converted) -}}
 {{- range $key, $value := dict "drain" $sharding.drain "omit" $sharding.omit "configServers.replicas" ($sharding.configServers).replicas "routers.replicas" ($sharding.routers).replicas }}{{ if $value }}
 sharding.{{ $key }}: the release is a replica set. Set sharding.shards, or remove it.

@@ -22,9 +22,11 @@ StatefulSets, so it works once, also with --reuse-values.
 {{- range .Parts | default (list .) -}}
 {{- if .Live.set }}{{ $running = append $running . }}{{ else }}{{ include "setkeeper.checkRemains" . }}{{ end -}}
 {{- end -}}
+{{- with .Undecided }}{{ fail . }}{{ end -}}
 {{- with $running }}{{ include "setkeeper.compare" . }}{{ end -}}
 {{- else -}}
 {{- include "setkeeper.checkArgo" . -}}
+{{- with .Undecided }}{{ fail . }}{{ end -}}
 {{- end -}}
 {{- include "setkeeper.requireEffect" . -}}
 {{- end }}

@@ -8,7 +8,7 @@ this version, and a sandbox serves it with its kinds.
 {{- end }}
 
 {{/*
-Reads the cluster once, into .Live:
+Reads the cluster once, and applies the defaults that depend on it. A template calls this before it reads those values. .Live has:
 
   hasCluster  false under `helm template`, and in a dry run on the client
   sets        the StatefulSets of the namespace
@@ -41,6 +41,7 @@ Reads the cluster once, into .Live:
 {{- end -}}
 {{- end -}}
 {{- $_ := set . "Live" $live -}}
+{{- if not .Part }}{{ include "setkeeper.applyDefaults" . }}{{ end -}}
 {{- end -}}
 {{- end }}
 
@@ -54,6 +55,7 @@ it, so that number counts as unchanged when it comes back.
 {{- $applied := dict "chart" .Chart.Name "image" (include "setkeeper.image" .) "tls" (include "setkeeper.wantedTls" . | fromJson) -}}
 {{- $_ := set $applied "replicas" (.Values.replicas | default .Live.applied.replicas | default (include "setkeeper.replicas" .) | int) -}}
 {{- with include "setkeeper.repositories" . }}{{ $_ := set $applied "repositories" . }}{{ end -}}
+{{- if .HasDefaultUser }}{{ $_ := set $applied "defaultUser" true }}{{ end -}}
 {{- $_ := merge $applied (include "setkeeper.appliedAccess" . | fromJson) -}}
 {{- if eq (include "setkeeper.role" .) "config" }}{{ $_ := set $applied "shards" (include "setkeeper.shardNames" . | fromJsonArray) }}{{ end -}}
 {{- with include "setkeeper.before" (list . $applied) }}{{ $_ := set $applied "before" (fromJson .) }}{{ end -}}
@@ -92,12 +94,12 @@ that has failed counts as a part of the next one. Takes the root and the new app
 {{- define "setkeeper.newImage" }}docker.io/library/mongo:8.0.40{{ end }}
 
 {{/*
-mongod's image. Only a set that is known to be new gets a pinned release. Without the cluster, the manifests may be for a set
-that runs a later one, so they have the image of deploy/manifests.
+mongod's image. Only a set that is known to be new gets a pinned release. Without the cluster and `secureDefaults`, the
+manifests may be for a set that runs a later one, so they have the image of deploy/manifests.
 */}}
 {{- define "setkeeper.image" -}}
 {{- include "setkeeper.observe" . -}}
-{{ .Values.mongod.image | default .Live.mongod.image | default .Live.peer.image | default (ternary (include "setkeeper.newImage" .) "mongo" .Live.hasCluster) }}
+{{ .Values.mongod.image | default .Live.mongod.image | default .Live.peer.image | default (ternary (include "setkeeper.newImage" .) "mongo" (or .Live.hasCluster (eq (toString .Values.secureDefaults) "true"))) }}
 {{- end }}
 
 {{/* The use of TLS that the values ask for, and the one that the StatefulSet has. Both have the same form, as JSON. */}}

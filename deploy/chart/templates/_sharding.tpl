@@ -47,9 +47,9 @@ the part's own .Values and .Live, and in .Part:
 
 {{/* Makes the contexts once, into .Parts: the config servers, the shards, the routers. A replica set has none. */}}
 {{- define "setkeeper.divide" -}}
+{{- include "setkeeper.observe" . -}}
 {{- if and (include "setkeeper.isCluster" .) (not .Parts) -}}
 {{- include "setkeeper.requireShardable" . -}}
-{{- include "setkeeper.observe" . -}}
 {{- include "setkeeper.planRestoreTest" . -}}
 {{- include "setkeeper.addPart" (list . (dict "role" "config" "suffix" "-config" "values" "sharding.configServers.")) -}}
 {{- range include "setkeeper.shardNames" . | fromJsonArray -}}
@@ -68,7 +68,7 @@ the part's own .Values and .Live, and in .Part:
 {{- $part := last . -}}
 {{- $values := toJson $root.Values | fromJson -}}
 {{- $context := dict "Values" $values "Part" $part -}}
-{{- range list "Release" "Chart" "Capabilities" "Files" "StatefulSets" "RestoreTest" }}{{ $_ := set $context . (get $root .) }}{{ end -}}
+{{- range list "Release" "Chart" "Capabilities" "Files" "StatefulSets" "RestoreTest" "HasDefaultUser" }}{{ $_ := set $context . (get $root .) }}{{ end -}}
 {{- $name := include "setkeeper.name" $context -}}
 {{- $_ := set $values "replicaSet" $name -}}
 {{- $_ := set $values "primaryService" false -}}

@@ -25,7 +25,7 @@ final class Chart {
   private Chart() {}
 
   /**
-   * Renders the chart.
+   * Renders the chart, without the defaults of a new set unless the values ask for them.
    *
    * @param release the name of the release
    * @param kubernetes the version of the cluster
@@ -39,7 +39,8 @@ final class Chart {
             .template()
             .withName(release)
             .withNamespace("default")
-            .withKubeVersion(kubernetes);
+            .withKubeVersion(kubernetes)
+            .set("secureDefaults", false);
     pairs(values).forEach(pair -> command.set(pair.getFirst(), pair.getLast()));
     return Documents.objects(command.call());
   }
@@ -52,6 +53,7 @@ final class Chart {
             .withName("mongo")
             .withKubeVersion("1.31.0")
             .withValuesFile(values)
+            .set("secureDefaults", false)
             .call());
   }
 
@@ -142,7 +144,8 @@ final class Chart {
         .debug()
         .withName("mongo")
         .withNamespace("shop")
-        .withKubeVersion("1.31.0");
+        .withKubeVersion("1.31.0")
+        .set("secureDefaults", false);
   }
 
   private static List<List<String>> pairs(String... values) {

@@ -41,6 +41,7 @@ final class Cluster implements AutoCloseable {
     var _ = discover("batch/v1", "Job");
     var _ = discover("v1", "PersistentVolumeClaim");
     var _ = discover("v1", "ConfigMap");
+    var _ = discover("v1", "Secret");
     var _ = discover("coordination.k8s.io/v1", "Lease");
     var _ = discover("monitoring.coreos.com/v1", "PrometheusRule");
     var _ = discover("rbac.authorization.k8s.io/v1", "ClusterRole");

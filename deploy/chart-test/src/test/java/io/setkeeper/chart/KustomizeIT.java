@@ -84,7 +84,7 @@ class KustomizeIT {
   }
 
   @Test
-  void withItsDefaultsTheChartIsWhatTheManifestsAre() {
+  void withoutItsSecureDefaultsTheChartIsWhatTheManifestsAre() {
     assertThat(Chart.render("mongo", "1.31.0")).isEqualTo(kustomized("manifests"));
   }
 

@@ -93,6 +93,7 @@ class MetadataTest {
         users: {enabled: false}
         orders:
           enabled: true
+          secureDefaults: false
           nameOverride: orders
           podSecurityContext: {enabled: false}
           mongod: {securityContext: {runAsUser: ""}}

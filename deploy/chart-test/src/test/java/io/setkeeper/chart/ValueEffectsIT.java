@@ -16,13 +16,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The test that each value changes the objects or is refused, for a new and a running set. */
 class ValueEffectsIT {
   private static final String COMMON =
-      "mongod.image=mongo:8.0 auth.secret=a tls.generate=true backup.secret=b"
+      "mongod.image=mongo:8.0 auth.secret=a tls.generate=true users.own.secret=u backup.secret=b"
           + " backup.restoreTestJob.enabled=true monitoring.metrics=true"
           + " external.pattern=m{ordinal}.example.org:27017";
 
   /** Each line has a change, and then the values that it needs besides the common ones. */
   private static final List<String> CHANGES =
       """
+      secureDefaults=true secureDefaults=false
       nameOverride=x
       fullnameOverride=x
       replicas=5

@@ -16,15 +16,16 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ArgoIT {
   @ParameterizedTest
   @EnumSource(names = {"HELM_3", "HELM_4"})
-  void anApplicationNeverGetsTheDefaultImageOrAHook(Need helm) {
-    assertThat(render(helm, "").err())
+  void anApplicationNeverGetsADefaultUnaskedOrAHook(Need helm) {
+    assertThat(render(helm, "secureDefaults=true,withoutCluster=omit").err())
         .contains("Set mongod.image: to docker.io/library/mongo:8.0.");
-    assertThat(render(helm, "mongo:7.0").succeeded().out())
+    assertThat(render(helm, "mongod.image=mongo:7.0").err()).contains("set secureDefaults=false");
+    assertThat(render(helm, "mongod.image=mongo:7.0,secureDefaults=false").succeeded().out())
         .contains("image: \"mongo:7.0\"")
         .doesNotContain("helm.sh/hook");
   }
 
-  private static Run render(Need helm, String image) {
+  private static Run render(Need helm, String values) {
     return Run.of(
         Checkout.ROOT,
         Map.of(),
@@ -35,6 +36,6 @@ class ArgoIT {
             "--name-template=mongo",
             "--api-versions=apps/v1",
             "--api-versions=apps/v1/StatefulSet",
-            "--set=mongod.image=" + image));
+            "--set=" + values));
   }
 }

@@ -204,6 +204,7 @@ class KubectlAndHelmIT {
             .withName("orders")
             .withNamespace("shop")
             .createNamespace()
+            .set("secureDefaults", false)
             .set("replicas", 1)
             .call();
     assertThat(installed.getStatus()).isEqualTo("deployed");

@@ -34,6 +34,7 @@ class HelmReleaseIT {
       release
           .chart(
               "install",
+              "--set=secureDefaults=false",
               "--set=replicas=1,storage.size=1Gi,storage.className=" + target.storageClass(),
               "--set=mongod.image=%s,keeper.image=%s"
                   .formatted(target.mongodImage(), target.keeperImage()))
@@ -65,6 +66,7 @@ class HelmReleaseIT {
       release
           .chart(
               "install",
+              "--set=secureDefaults=false",
               "--set=replicas=3,storage.size=1Gi,storage.className=" + growingClass(set),
               "--set=mongod.image=%s,keeper.image=%s".formatted(images.get(1), renamedSidecar(set)))
           .succeeded();

@@ -24,6 +24,7 @@ class HelmShardsIT {
       release
           .chart(
               "install",
+              "--set=secureDefaults=false",
               "--set=sharding.shards=1,sharding.routers.replicas=1,replicas=1",
               "--set=auth.generate=true,tls.generate=true,users.app.database=app,users.app.roles={readWrite}",
               "--set=storage.size=1Gi,sharding.configServers.storage.size=1Gi,storage.className="

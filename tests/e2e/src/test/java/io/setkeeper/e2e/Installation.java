@@ -3,7 +3,6 @@ package io.setkeeper.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.fixture.Target;
-import io.setkeeper.testkit.Checkout;
 import io.setkeeper.testkit.Printed;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -145,20 +144,26 @@ sealed interface Installation {
     }
   }
 
-  /** A release of the Helm chart with its values for production. */
+  /** A release of the Helm chart with its defaults for a new set. */
   record Chart(Terminal terminal, Bucket bucket) implements Installation {
     private static final Page HELM = new Page("docs/deploy/helm.md");
 
     @Override
     public void install(Target target) throws IOException {
       String values =
-          Files.readString(Checkout.ROOT.resolve("deploy/chart/values-production.yaml"))
-              .replace("\nmongod:\n", "\nmongod:\n  image: %s\n".formatted(target.mongodImage()))
-              .replace("\nkeeper:\n", "\nkeeper:\n  image: %s\n".formatted(target.keeperImage()))
-              .replace(
-                  "\nbackup:\n", "\nbackup:\n  secret: shop-backup\n  workVolume: {size: none}\n")
-              .replace("cpu: 500m", "cpu: 50m")
-              .replace("database: app", "database: shop");
+          """
+          mongod:
+            image: %s
+            resources:
+              requests: {cpu: 50m, memory: 2Gi}
+              limits: {memory: 2Gi}
+          keeper:
+            image: %s
+          backup:
+            secret: shop-backup
+            workVolume: {size: none}
+          """
+              .formatted(target.mongodImage(), target.keeperImage());
       Files.writeString(
           terminal.shell().directory().resolve(files()),
           values

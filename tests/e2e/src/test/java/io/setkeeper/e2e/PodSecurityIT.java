@@ -112,7 +112,8 @@ class PodSecurityIT {
             .template()
             .withName("mongo")
             .withNamespace("default")
-            .withKubeVersion(kubernetes);
+            .withKubeVersion(kubernetes)
+            .set("secureDefaults", false);
     values.forEach(command::set);
     return command.call();
   }

@@ -80,8 +80,7 @@ class ChartLikeCreateIT {
                 CHART,
                 "-n",
                 "sales",
-                "-f",
-                CHART + "/values-production.yaml",
+                "--set=secureDefaults=true",
                 "--set=withoutCluster=omit",
                 first,
                 second);

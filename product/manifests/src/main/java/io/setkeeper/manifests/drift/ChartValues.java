@@ -37,7 +37,7 @@ public record ChartValues(Patch patch, JsonNode statefulSet, LiveNamespace live)
           disruptionBudget enabled external fullnameOverride global ignoreGlobal imagePullSecrets ipFamilies join
           keeper labels maintenance memberNames mongod monitoring nameOverride networkPolicy nodeSelector oplog podAnnotations
           podLabels podManagementPolicy podSecurityContext primaryService priorityClassName
-          replicaSet replicas roles service serviceAccount sharding statefulSet storage
+          replicaSet replicas roles secureDefaults service serviceAccount sharding statefulSet storage
           terminationGracePeriodSeconds tls tolerations users withoutCluster zones
           """
               .strip()
