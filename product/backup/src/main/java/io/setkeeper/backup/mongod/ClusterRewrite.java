@@ -78,7 +78,7 @@ public record ClusterRewrite(ClusterAddresses to, boolean isFrozen, Consumer<Str
   }
 
   /**
-   * Changes only the addresses, on a standalone mongod with the files of a further member. That
+   * Changes only the addresses of shards and routers, on a standalone mongod with the files of a further member. That
    * member must not start with the old ones either. It later replicates the writes of {@link
    * #apply}, which set the same fields to the same values.
    */
@@ -86,6 +86,9 @@ public record ClusterRewrite(ClusterAddresses to, boolean isFrozen, Consumer<Str
     if (set.equals(ClusterAddresses.setOf(to.config()))) {
       checkShards(new ClusterMetadata(alone.client(), ReadConcern.LOCAL));
       rewriteShards(alone.collection(CONFIG, "shards"));
+      // A config server aborts when it replicates the deletion of a router whose last ping is more
+      // than a few minutes old (measured).
+      alone.collection(CONFIG, "mongos").deleteMany(Filters.empty());
     }
     rewriteIdentity(alone.collection("admin", "system.version"));
   }
