@@ -120,6 +120,14 @@ class ClusterRestoreIT {
     repository("a").create();
     servers.forEach(BareServer::initiate);
     config.run("{createUser: 'admin', pwd: 'secret', roles: ['root']}");
+    // A config server would abort at the deletion of this router.
+    config
+        .client()
+        .getDatabase("config")
+        .getCollection("mongos")
+        .insertOne(
+            Document.parse(
+                "{_id: 'gone:27017', ping: {$date: 1000}, created: {$date: 1000}, up: {$numberLong: '1'}, waiting: true}"));
     new Bank(plain.client()).open();
     copy(plain);
     copy(config);
