@@ -56,6 +56,7 @@ final class CommandModes {
           "--no-faults",
           "--no-image-check",
           "--no-login",
+          "--remote-backups",
           "--skip-restore-test",
           "--strict",
           "--suspended",
