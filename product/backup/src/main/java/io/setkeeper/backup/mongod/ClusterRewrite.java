@@ -78,9 +78,9 @@ public record ClusterRewrite(ClusterAddresses to, boolean isFrozen, Consumer<Str
   }
 
   /**
-   * Changes only the addresses of shards and routers, on a standalone mongod with the files of a further member. That
-   * member must not start with the old ones either. It later replicates the writes of {@link
-   * #apply}, which set the same fields to the same values.
+   * Changes only the addresses of shards and routers, on a standalone mongod with the files of a
+   * further member. That member must not start with the old ones either. It later replicates the
+   * writes of {@link #apply}, which set the same fields to the same values.
    */
   void applyAhead(CloneMongod alone, String set) {
     if (set.equals(ClusterAddresses.setOf(to.config()))) {
