@@ -60,48 +60,45 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
-    <!-- Plugins take `java` from the toolchain. The profile own-jdk needs none. -->
-    <toolchain.jdk.mode>Never</toolchain.jdk.mode>
-    <java.program>java</java.program>
 
     <!-- docs/decisions/ explains the choice of each library. -->
-    <version.archunit>1.5.0</version.archunit>
+    <version.archunit>1.5.1</version.archunit>
     <version.assertj>3.27.7</version.assertj>
-    <version.awaitility>4.3.0</version.awaitility>
+    <version.awaitility>4.4.1</version.awaitility>
     <version.bouncycastle>1.87</version.bouncycastle>
     <version.commons-compress>1.28.0</version.commons-compress>
     <version.fabric8>8.0.0</version.fabric8>
-    <version.grpc>1.85.1</version.grpc>
+    <version.grpc>1.86.0</version.grpc>
     <version.helm-java>0.0.21</version.helm-java>
-    <version.jackson>3.2.3</version.jackson>
-    <version.jetty>12.1.14</version.jetty>
+    <version.jackson>3.3.1</version.jackson>
+    <version.jetty>12.1.16</version.jetty>
     <version.jib>0.28.1</version.jib>
     <version.jmh>1.37</version.jmh>
-    <version.jspecify>1.0.0</version.jspecify>
+    <version.jspecify>1.0.1</version.jspecify>
     <version.jsr305>3.0.2</version.jsr305>
     <version.junit>6.1.3</version.junit>
     <!-- The module junit is built for this one. -->
     <version.junit5>5.14.4</version.junit5>
-    <version.micrometer>1.17.2</version.micrometer>
-    <version.mongodb>5.14.0</version.mongodb>
+    <version.micrometer>1.18.1</version.micrometer>
+    <version.mongodb>5.17.0</version.mongodb>
     <version.mongo-java-server>1.47.0</version.mongo-java-server>
-    <version.netty>4.2.18.Final</version.netty>
-    <version.nimbus-jose-jwt>10.10</version.nimbus-jose-jwt>
+    <version.netty>4.2.22.Final</version.netty>
+    <version.nimbus-jose-jwt>10.11.2</version.nimbus-jose-jwt>
     <version.picocli>4.7.7</version.picocli>
-    <version.prometheus>1.7.0</version.prometheus>
-    <version.protobuf>4.36.2</version.protobuf>
-    <version.ratis>3.3.0</version.ratis>
-    <version.record-builder>52</version.record-builder>
-    <version.selenium>4.53.0</version.selenium>
-    <version.slf4j>2.0.18</version.slf4j>
-    <version.snakeyaml-engine>3.1.1</version.snakeyaml-engine>
+    <version.prometheus>1.10.0</version.prometheus>
+    <version.protobuf>4.37.1</version.protobuf>
+    <version.ratis>3.3.1</version.ratis>
+    <version.record-builder>53</version.record-builder>
+    <version.selenium>4.55.0</version.selenium>
+    <version.slf4j>2.0.20</version.slf4j>
+    <version.snakeyaml-engine>3.2</version.snakeyaml-engine>
     <version.uplot>1.6.30</version.uplot>
     <version.zt-exec>1.13.0</version.zt-exec>
 
-    <version.errorprone>2.52.0</version.errorprone>
-    <version.google-java-format>1.37.0</version.google-java-format>
+    <version.errorprone>2.54.0</version.errorprone>
+    <version.google-java-format>2.0.0</version.google-java-format>
     <version.jacoco>0.8.16</version.jacoco>
-    <version.nullaway>0.14.3</version.nullaway>
+    <version.nullaway>0.14.4</version.nullaway>
 
     <!-- For the profile checks: `check` or `fix`. -->
     <format>check</format>
@@ -524,17 +521,6 @@
 
   <profiles>
     <profile>
-      <!-- On JDK 25, Maven compiles in its own JVM. That takes much less time than a new javac for each module. -->
-      <id>own-jdk</id>
-      <activation>
-        <jdk>[25,26)</jdk>
-      </activation>
-      <properties>
-        <toolchain.jdk.mode>IfMatch</toolchain.jdk.mode>
-        <java.program>${java.home}/bin/java</java.program>
-      </properties>
-    </profile>
-    <profile>
       <!-- The formatter, Error Prone and NullAway. `mvn -Pchecks -N process-sources -Dformat=fix` formats every source file. -->
       <id>checks</id>
       <activation>
@@ -634,7 +620,6 @@
             </executions>
           </plugin>
           <plugin>
-            <!-- The formatter runs in JDK 25, because Maven's own Java may be too old to parse the sources. -->
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
             <executions>
@@ -646,7 +631,7 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <executable>${java.program}</executable>
+                  <executable>${java.home}/bin/java</executable>
                   <arguments>
                     <argument>--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</argument>
                     <argument>--add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</argument>
@@ -668,7 +653,7 @@
                 <id>analyze</id>
                 <inherited>false</inherited>
                 <configuration>
-                  <executable>${java.program}</executable>
+                  <executable>${java.home}/bin/java</executable>
                   <includePluginDependencies>true</includePluginDependencies>
                   <arguments>
                     <argument>--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</argument>
@@ -796,7 +781,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.15.0</version>
+          <version>3.16.0</version>
           <configuration>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
@@ -818,7 +803,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <environmentVariables>
               <!-- A test downloads nothing. -->
@@ -837,7 +822,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <environmentVariables>
               <!-- A test downloads nothing. -->
@@ -899,23 +884,22 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.4</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
-          <!-- Later ones need Maven 3.9. -->
-          <version>3.10.3</version>
+          <version>5.1.14</version>
           <configuration>
-            <protocVersion>${version.protobuf}</protocVersion>
-            <binaryMavenPlugins>
-              <binaryMavenPlugin>
+            <protoc>${version.protobuf}</protoc>
+            <plugins>
+              <plugin kind="binary-maven">
                 <groupId>io.grpc</groupId>
                 <artifactId>protoc-gen-grpc-java</artifactId>
                 <version>${version.grpc}</version>
                 <options>@generated=omit</options>
-              </binaryMavenPlugin>
-            </binaryMavenPlugins>
+              </plugin>
+            </plugins>
           </configuration>
         </plugin>
         <plugin>
@@ -928,30 +912,12 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.2.0</version>
-        <executions>
-          <execution>
-            <!-- Maven prints this id if the goal fails. Its own message names no remedy. -->
-            <id>setkeeper needs a JDK 25: docs/start/install.md says where Maven looks for it</id>
-            <goals>
-              <goal>select-jdk-toolchain</goal>
-            </goals>
-            <configuration>
-              <version>[25,26)</version>
-              <discoverToolchains>true</discoverToolchains>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.6.3</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <goals>
@@ -960,9 +926,13 @@
             <configuration>
               <rules>
                 <requireMavenVersion>
-                  <version>[3.8.0,)</version>
-                  <message>Setkeeper builds with Maven 3.8 or later: apt-get install maven, or https://maven.apache.org</message>
+                  <version>[3.10.0,)</version>
+                  <message>Setkeeper builds with Maven 3.10 or later: https://maven.apache.org/install.html</message>
                 </requireMavenVersion>
+                <requireJavaVersion>
+                  <version>[25,26)</version>
+                  <message>Setkeeper builds with JDK 25: set JAVA_HOME to it (docs/start/install.md)</message>
+                </requireJavaVersion>
                 <banDuplicatePomDependencyVersions />
                 <requireReleaseDeps>
                   <excludes>

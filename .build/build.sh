@@ -21,13 +21,13 @@ up_to_date() {
 
 find_maven() {
   local version
-  command -v mvn >/dev/null || fail "building it takes Maven 3.8 or later, and no mvn is on the PATH." \
-    "Install it: apt-get install maven, brew install maven, or https://maven.apache.org/install.html"
+  command -v mvn >/dev/null || fail "building it takes Maven 3.10 or later, and no mvn is on the PATH." \
+    "Install it: sdk install maven, brew install maven, or https://maven.apache.org/install.html"
   version=$(JAVA_HOME=$jdk mvn --version 2>/dev/null | sed -n 's/.*Apache Maven \([0-9][0-9.]*\).*/\1/p')
   case $version in
     '') fail "$(command -v mvn) --version does not say that it is Apache Maven." \
-      "Install Maven 3.8 or later: https://maven.apache.org/install.html" ;;
-    [012].* | 3.[0-7] | 3.[0-7].*) fail "building it takes Maven 3.8 or later, and $(command -v mvn) is $version." \
+      "Install Maven 3.10 or later: https://maven.apache.org/install.html" ;;
+    [012].* | 3.[0-9] | 3.[0-9].*) fail "building it takes Maven 3.10 or later, and $(command -v mvn) is $version." \
       "Install a newer one and put it first on the PATH: https://maven.apache.org/install.html" ;;
   esac
 }
@@ -57,8 +57,7 @@ report() {
 }
 
 # Runs Maven, and adds an empty line each second, so that the elapsed time moves while Maven is silent.
-# Tests are neither compiled nor run. Maven runs on the JDK that was found here, so it needs no toolchain. It then compiles all
-# modules in its own JVM, which is quicker than a new javac for each.
+# Tests are neither compiled nor run. Maven runs on the JDK that was found here.
 maven() {
   local code
   while sleep 1 >/dev/null; do echo || exit; done 2>/dev/null &

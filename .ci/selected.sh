@@ -22,7 +22,7 @@ if has everything; then
 else
   ! has tools || start tools .ci/tools
   rm -rf cli/target/*-reports ./*/*/target/*-reports target/reports
-  JAVA_HOME=$(jdk) stage mvn -B verify -Dtest="${selected[verify]}" -Dsurefire.failIfNoSpecifiedTests=false
+  stage mvn -B verify -Dtest="${selected[verify]}" -Dsurefire.failIfNoSpecifiedTests=false
   stage .ci/report cli/target ./*/*/target
   ! has tools || finish tools
   start checks check_and_simulate

@@ -88,13 +88,6 @@ when_idle() {
   fi
 }
 
-# Prints the home of a JDK 25, in which Maven compiles without starting javac. Prints $JAVA_HOME if /usr/lib/jvm has none.
-jdk() {
-  local release
-  release=$(grep -ls '^JAVA_VERSION="25[."]' /usr/lib/jvm/*/release | head -n 1) || true
-  if [ -x "${release%/*}/bin/javac" ] && [ -n "$release" ]; then echo "${release%/*}"; else echo "${JAVA_HOME:-}"; fi
-}
-
 # Runs a command with the current restic, MinIO and Azurite, which some long tests of the backups need.
 with_current_restic() {
   local restic

@@ -174,7 +174,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>${java.program}</executable>
+              <executable>${java.home}/bin/java</executable>
               <arguments>
                 <argument>@${project.build.directory}/dist/jvm/cli</argument>
                 <argument>-jar</argument>

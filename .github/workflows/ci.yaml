@@ -27,6 +27,12 @@ jobs:
         distribution: temurin
         java-version: 25
         cache: maven
+    - uses: stCarolas/setup-maven@v5
+      with:
+        maven-version: 3.10.3
+    - uses: actions/setup-node@v5
+      with:
+        node-version: 26
     - uses: mamba-org/setup-micromamba@v2
     - name: Test
       run: mvn -B -ntp verify && .ci/report cli/target ./*/*/target

@@ -150,7 +150,7 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <executable>${java.program}</executable>
+                  <executable>${java.home}/bin/java</executable>
                   <arguments>
                     <!-- No TieredStopAtLevel=1: only the optimizing compiler uses the processor's SHA instructions. -->
                     <argument>-XX:+UseSerialGC</argument>

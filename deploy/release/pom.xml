@@ -84,7 +84,7 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <executable>${java.program}</executable>
+                  <executable>${java.home}/bin/java</executable>
                   <arguments>
                     <argument>-XX:TieredStopAtLevel=1</argument>
                     <argument>-classpath</argument>

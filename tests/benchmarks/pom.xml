@@ -84,7 +84,7 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <executable>${java.program}</executable>
+                  <executable>${java.home}/bin/java</executable>
                   <classpathScope>test</classpathScope>
                   <arguments>
                     <argument>--sun-misc-unsafe-memory-access=allow</argument>

@@ -54,7 +54,7 @@ class LauncherTest {
     Files.createDirectories(checkout.resolve(".build"));
     Files.copy(BUILDER, checkout.resolve(".build/build.sh"));
     jdk(directory.resolve("jdk"), "25.0.1");
-    script(bin.resolve("mvn"), MVN.replace("VERSION", "3.8.7"));
+    script(bin.resolve("mvn"), MVN.replace("VERSION", "3.10.0"));
   }
 
   private static void jdk(Path home, String version) throws IOException {
@@ -210,7 +210,7 @@ class LauncherTest {
         bin.resolve("mvn"),
         """
         #!/bin/sh
-        case "$1" in --version) echo "Apache Maven 3.9.9"; exit 0;; esac
+        case "$1" in --version) echo "Apache Maven 3.10.3"; exit 0;; esac
         echo "$*" >calls
         home=deploy/release/target/setkeeper
         mkdir -p $home/java/bin; echo 2 >$home/version
@@ -265,23 +265,23 @@ class LauncherTest {
     Result result = end(builder.start());
 
     assertThat(result.code()).isEqualTo(2);
-    assertThat(result.said()).contains("Maven 3.8 or later").contains("apt-get install maven");
+    assertThat(result.said()).contains("Maven 3.10 or later").contains("sdk install maven");
   }
 
   @Test
   void anOldMavenIsNamed() throws Exception {
-    script(bin.resolve("mvn"), MVN.replace("VERSION", "3.6.3"));
+    script(bin.resolve("mvn"), MVN.replace("VERSION", "3.9.9"));
     Result result = run("version");
 
     assertThat(result.code()).isEqualTo(2);
-    assertThat(result.said()).contains("is 3.6.3");
+    assertThat(result.said()).contains("is 3.9.9");
   }
 
   @Test
   void aFailedBuildShowsItsErrors() throws Exception {
     script(
         bin.resolve("mvn"),
-        "#!/bin/sh\n[ \"$1\" = --version ] && echo Apache Maven 3.9.9 && exit\necho '[ERROR] no such symbol'; exit 1\n");
+        "#!/bin/sh\n[ \"$1\" = --version ] && echo Apache Maven 3.10.3 && exit\necho '[ERROR] no such symbol'; exit 1\n");
     Result result = run("version");
 
     assertThat(result.code()).isEqualTo(2);

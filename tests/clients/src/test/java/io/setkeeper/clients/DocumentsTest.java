@@ -49,9 +49,7 @@ class DocumentsTest {
     assertThat(Readme.named("README.md").commands()).contains("mvn verify");
     assertThat(Files.readAllLines(Checkout.ROOT.resolve(".ci/run")))
         .contains(
-            "JAVA_HOME=$(jdk) stage mvn -B verify",
-            "start checks when_idle .ci/check",
-            "finish checks || code=$?");
+            "stage mvn -B verify", "start checks when_idle .ci/check", "finish checks || code=$?");
   }
 
   @Test
@@ -64,14 +62,13 @@ class DocumentsTest {
   @MethodSource("pages")
   void everyLinkLeadsToAFileAndItsAnchor(Path page) {
     assertThat(LINK.matcher(prose(page)).results())
-        .allSatisfy(
-            link -> {
-              Path target = link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1));
-              assertThat(target).exists();
-              if (link.group(2) != null) {
-                assertThat(anchors(target)).as(link.group()).contains(link.group(2));
-              }
-            });
+        .allSatisfy(link -> {
+          Path target = link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1));
+          assertThat(target).exists();
+          if (link.group(2) != null) {
+            assertThat(anchors(target)).as(link.group()).contains(link.group(2));
+          }
+        });
   }
 
   @Test
@@ -81,20 +78,19 @@ class DocumentsTest {
 
     assertThat(mentions)
         .anyMatch(mention -> "SetkeeperNoPrimary".equals(mention.group(2)))
-        .allSatisfy(
-            mention -> {
-              Path page = Checkout.ROOT.resolve(mention.group(1));
-              assertThat(page).exists();
-              if (mention.group(3) != null) {
-                assertThat(anchors(page)).as(mention.group()).contains(mention.group(3));
-              }
-              String section = mention.group(2);
-              if (section != null) {
-                assertThat(text(page))
-                    .withFailMessage("There is no such heading or row: %s", mention.group())
-                    .containsAnyOf("# " + section, "| `" + section + "` |");
-              }
-            });
+        .allSatisfy(mention -> {
+          Path page = Checkout.ROOT.resolve(mention.group(1));
+          assertThat(page).exists();
+          if (mention.group(3) != null) {
+            assertThat(anchors(page)).as(mention.group()).contains(mention.group(3));
+          }
+          String section = mention.group(2);
+          if (section != null) {
+            assertThat(text(page))
+                .withFailMessage("There is no such heading or row: %s", mention.group())
+                .containsAnyOf("# " + section, "| `" + section + "` |");
+          }
+        });
   }
 
   @ParameterizedTest
