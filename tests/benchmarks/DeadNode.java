@@ -109,13 +109,12 @@ public final class DeadNode {
     try {
       ElectionTimeouts.workers("off", node);
       TimeUnit.SECONDS.sleep(OUTAGE_SECONDS);
-      clients.forEach(
-          (name, client) -> {
-            harness.note(name + ": longest stall (s)", client.longestStall(since));
-            client.stop();
-            harness.note(name + ": failed writes", client.failures());
-            harness.note(name + ": lost writes", client.lost(database));
-          });
+      clients.forEach((name, client) -> {
+        harness.note(name + ": longest stall (s)", client.longestStall(since));
+        client.stop();
+        harness.note(name + ": failed writes", client.failures());
+        harness.note(name + ": lost writes", client.lost(database));
+      });
     } finally {
       ElectionTimeouts.workers("on", node);
     }

@@ -69,11 +69,10 @@ final class Figures {
   void print() {
     System.out.printf(
         "%n| | %s |%n|---%s|%n", String.join(" | ", columns), "|---".repeat(columns.size()));
-    rows.forEach(
-        (row, values) -> {
-          List<String> cells = columns.stream().map(it -> values.getOrDefault(it, "")).toList();
-          System.out.printf("| %s | %s |%n", row, String.join(" | ", cells));
-        });
+    rows.forEach((row, values) -> {
+      List<String> cells = columns.stream().map(it -> values.getOrDefault(it, "")).toList();
+      System.out.printf("| %s | %s |%n", row, String.join(" | ", cells));
+    });
     System.out.println();
   }
 }

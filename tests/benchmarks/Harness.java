@@ -83,30 +83,27 @@ final class Harness {
   /** Prints the median, the lowest and the highest value of each figure. */
   void print() {
     System.out.printf("%n| | median | least | most |%n|---|---|---|---|%n");
-    figures.forEach(
-        (figure, values) -> {
-          List<Double> sorted = values.stream().sorted().toList();
-          System.out.printf(
-              Locale.ROOT,
-              "| %s | %.2f | %.2f | %.2f |%n",
-              figure,
-              median(values),
-              sorted.getFirst(),
-              sorted.getLast());
-        });
+    figures.forEach((figure, values) -> {
+      List<Double> sorted = values.stream().sorted().toList();
+      System.out.printf(
+          Locale.ROOT,
+          "| %s | %.2f | %.2f | %.2f |%n",
+          figure,
+          median(values),
+          sorted.getFirst(),
+          sorted.getLast());
+    });
   }
 
   /** Prints the medians beside those of another run, and their ratios. */
   void printBeside(String name, Harness other) {
     System.out.printf("%n| | Setkeeper | %s | ratio |%n|---|---|---|---|%n", name);
-    other.figures.forEach(
-        (figure, values) -> {
-          double ours = median(figures.get(figure));
-          double theirs = median(values);
-          String ratio = theirs == 0 ? "" : String.format(Locale.ROOT, "%.2f", ours / theirs);
-          System.out.printf(
-              Locale.ROOT, "| %s | %.2f | %.2f | %s |%n", figure, ours, theirs, ratio);
-        });
+    other.figures.forEach((figure, values) -> {
+      double ours = median(figures.get(figure));
+      double theirs = median(values);
+      String ratio = theirs == 0 ? "" : String.format(Locale.ROOT, "%.2f", ours / theirs);
+      System.out.printf(Locale.ROOT, "| %s | %.2f | %.2f | %s |%n", figure, ours, theirs, ratio);
+    });
   }
 
   /** The median of a figure; empty if it has no value. */

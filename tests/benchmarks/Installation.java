@@ -46,11 +46,10 @@ public final class Installation {
     List<String> state = List.of("--state", directory.resolve("state").toString());
     try {
       double unpacked =
-          Harness.seconds(
-              () ->
-                  run(
-                      List.of("tar", "xzf", archive.toString(), "-C", release.toString()),
-                      List.of("--strip-components=1")));
+          Harness.seconds(() ->
+              run(
+                  List.of("tar", "xzf", archive.toString(), "-C", release.toString()),
+                  List.of("--strip-components=1")));
       harness.note(name + ", unpacked, s", unpacked);
       double healthy =
           Harness.seconds(

@@ -155,11 +155,10 @@ final class Mongods implements AutoCloseable {
                                 "mongodb://%s:27017/?directConnection=true&serverSelectionTimeoutMS=50&connectTimeoutMS=500&socketTimeoutMS=2000"
                                     .formatted(a)))
                         // By default the driver retries an unreachable server only twice a second.
-                        .applyToServerSettings(
-                            server ->
-                                server
-                                    .heartbeatFrequency(tryMillis, TimeUnit.MILLISECONDS)
-                                    .minHeartbeatFrequency(tryMillis, TimeUnit.MILLISECONDS))
+                        .applyToServerSettings(server ->
+                            server
+                                .heartbeatFrequency(tryMillis, TimeUnit.MILLISECONDS)
+                                .minHeartbeatFrequency(tryMillis, TimeUnit.MILLISECONDS))
                         .build()));
     try {
       return Optional.of(client.getDatabase("admin").runCommand(command));

@@ -153,11 +153,10 @@ public final class OnCluster implements AutoCloseable {
       harness.await("five pods", () -> set.pods().size() == 5);
       harness.note(
           "5 → 3: scale → a config of three (s)",
-          Harness.seconds(
-              () -> {
-                set.statefulSet().scale(3);
-                mongods.awaitMembers(3);
-              }));
+          Harness.seconds(() -> {
+            set.statefulSet().scale(3);
+            mongods.awaitMembers(3);
+          }));
       harness.await("three pods", () -> set.pods().size() == 3);
       mongods.awaitWhole(3);
       Departures departures = new Departures(harness, mongods, writer, kubernetes, set.namespace());

@@ -192,11 +192,10 @@ public final class PrimaryFaults {
 
       for (Side side : sides) {
         side.clients()
-            .forEach(
-                (driver, client) -> {
-                  note(fault, side, driver + ": longest stall (s)", client.longestStall(since));
-                  client.stop();
-                });
+            .forEach((driver, client) -> {
+              note(fault, side, driver + ": longest stall (s)", client.longestStall(since));
+              client.stop();
+            });
       }
       sides.forEach(side -> noteWrites(fault, side));
       note(fault, ours, "restarts of mongod", ours.restarts() - restarts);
@@ -212,11 +211,10 @@ public final class PrimaryFaults {
       this.deed = deed;
       hook =
           new Thread(
-              new FutureTask<>(
-                  () -> {
-                    deed.run();
-                    return true;
-                  }));
+              new FutureTask<>(() -> {
+                deed.run();
+                return true;
+              }));
       Runtime.getRuntime().addShutdownHook(hook);
     }
 

@@ -64,9 +64,8 @@ public final class PullCost {
     this.endpoint = "s3:http://127.0.0.1:%d/".formatted(relay.getLocalPort());
     bucket
         .credentials()
-        .forEach(
-            (name, value) ->
-                environment.addAll(List.of(name + "=" + value, "ISOLATED_" + name + "=" + value)));
+        .forEach((name, value) ->
+            environment.addAll(List.of(name + "=" + value, "ISOLATED_" + name + "=" + value)));
     environment.addAll(
         List.of(
             "ISOLATED_RESTIC_PASSWORD=isolated", "RESTIC_CACHE_DIR=" + directory.resolve("cache")));

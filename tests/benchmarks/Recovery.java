@@ -292,10 +292,9 @@ public final class Recovery {
     variables.put("RESTIC_CACHE_DIR", reference.directory().resolve("cache").toString());
     secret(set.cluster().namespace(), "mongo-backup-password")
         .getData()
-        .forEach(
-            (key, value) ->
-                variables.put(
-                    key, new String(Base64.getDecoder().decode(value), StandardCharsets.UTF_8)));
+        .forEach((key, value) ->
+            variables.put(
+                key, new String(Base64.getDecoder().decode(value), StandardCharsets.UTF_8)));
     ResticOplog oplog = new ResticOplog(variables);
     double theirs = Harness.seconds(() -> figures.note("archived oplog (MB)", oplog.read() / 1e6));
     figures.note("restic reads it (s)", theirs);

@@ -90,10 +90,8 @@ final class Restores {
       List.of("shop", "figures").forEach(name -> client.getDatabase(name).drop());
     }
     double theirs =
-        Harness.seconds(
-            () ->
-                Command.run(
-                    "mongorestore", "--uri=" + restored, "--oplogReplay", "--archive=" + dump));
+        Harness.seconds(() ->
+            Command.run("mongorestore", "--uri=" + restored, "--oplogReplay", "--archive=" + dump));
     checkDocuments();
     figures.note("into a running member (s)", theirs);
     figures.note("setkeeper restore ÷ mongorestore", seconds / theirs);

@@ -69,11 +69,10 @@ public final class Scaling {
     try (Mongods others = new Mongods(harness, sandbox::pods);
         var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       Future<?> works =
-          threads.submit(
-              () -> {
-                hand.grow(others, List.of("mongo-3", "mongo-4"));
-                return null;
-              });
+          threads.submit(() -> {
+            hand.grow(others, List.of("mongo-3", "mongo-4"));
+            return null;
+          });
       double seconds = grow();
       works.get();
       return seconds;
@@ -84,11 +83,10 @@ public final class Scaling {
 
   private double shrink() throws Exception {
     double seconds =
-        Harness.seconds(
-            () -> {
-              sandbox.setkeeper("scale", "statefulset/mongo", "--replicas=3");
-              mongods.awaitMembers(3);
-            });
+        Harness.seconds(() -> {
+          sandbox.setkeeper("scale", "statefulset/mongo", "--replicas=3");
+          mongods.awaitMembers(3);
+        });
     harness.await("three pods", () -> sandbox.pods().size() == 3);
     mongods.awaitVoters(3);
     return seconds;

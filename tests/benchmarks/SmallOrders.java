@@ -31,14 +31,13 @@ record SmallOrders(int megabytes) {
   Stream<List<Document>> batches() {
     SplittableRandom random = new SplittableRandom(1);
     return IntStream.range(0, count())
-        .mapToObj(
-            id ->
-                new Document("_id", id)
-                    .append("customer", random.nextInt(1_000_000))
-                    .append("token", hex(random, 16))
-                    .append("due", random.nextDouble())
-                    .append("paid", 0)
-                    .append("note", hex(random, 100) + "x".repeat(200)))
+        .mapToObj(id ->
+            new Document("_id", id)
+                .append("customer", random.nextInt(1_000_000))
+                .append("token", hex(random, 16))
+                .append("due", random.nextDouble())
+                .append("paid", 0)
+                .append("note", hex(random, 100) + "x".repeat(200)))
         .gather(Gatherers.windowFixed(BATCH));
   }
 
@@ -59,12 +58,10 @@ record SmallOrders(int megabytes) {
   void update(MongoCollection<Document> orders) {
     SplittableRandom random = new SplittableRandom(2);
     IntStream.range(0, updates())
-        .mapToObj(
-            _ ->
-                new UpdateOneModel<Document>(
-                    Filters.eq(random.nextInt(count())),
-                    Updates.combine(
-                        Updates.inc("paid", 1), Updates.set("due", random.nextDouble()))))
+        .mapToObj(_ ->
+            new UpdateOneModel<Document>(
+                Filters.eq(random.nextInt(count())),
+                Updates.combine(Updates.inc("paid", 1), Updates.set("due", random.nextDouble()))))
         .gather(Gatherers.windowFixed(BATCH))
         .forEachOrdered(orders::bulkWrite);
   }
@@ -78,9 +75,8 @@ record SmallOrders(int megabytes) {
   static void postpone(MongoCollection<Document> orders, List<Integer> ids) {
     orders.bulkWrite(
         ids.stream()
-            .map(
-                id ->
-                    new UpdateOneModel<Document>(Filters.eq(id), Updates.set("due", Math.random())))
+            .map(id ->
+                new UpdateOneModel<Document>(Filters.eq(id), Updates.set("due", Math.random())))
             .toList());
   }
 

@@ -95,17 +95,16 @@ public final class StatusTimes {
       }
     }
     double baseline = times.median(commands.keySet().iterator().next()).orElseThrow();
-    first.forEach(
-        (name, seconds) -> {
-          double median = times.median(name).orElseThrow();
-          table.append(
-              String.format(
-                  Locale.ROOT,
-                  "| %s | %.2f s | %.2f s | %.1f |%n",
-                  name,
-                  seconds,
-                  median,
-                  median / baseline));
-        });
+    first.forEach((name, seconds) -> {
+      double median = times.median(name).orElseThrow();
+      table.append(
+          String.format(
+              Locale.ROOT,
+              "| %s | %.2f s | %.2f s | %.1f |%n",
+              name,
+              seconds,
+              median,
+              median / baseline));
+    });
   }
 }

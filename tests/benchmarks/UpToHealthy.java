@@ -249,16 +249,15 @@ public final class UpToHealthy {
       String format) {
     System.out.println(head);
     System.out.println("|---|---|---|---|");
-    rows.forEach(
-        (key, values) -> {
-          List<Double> sorted = values.stream().sorted().toList();
-          System.out.printf(
-              "| %s | %s | %s | %s |%n",
-              name.apply(key),
-              format.formatted(sorted.get(sorted.size() / 2)),
-              format.formatted(sorted.getFirst()),
-              format.formatted(sorted.getLast()));
-        });
+    rows.forEach((key, values) -> {
+      List<Double> sorted = values.stream().sorted().toList();
+      System.out.printf(
+          "| %s | %s | %s | %s |%n",
+          name.apply(key),
+          format.formatted(sorted.get(sorted.size() / 2)),
+          format.formatted(sorted.getFirst()),
+          format.formatted(sorted.getLast()));
+    });
     System.out.println();
   }
 

@@ -218,13 +218,13 @@ record Setkeeper(Environment environment) implements Streams.Root {
      */
     private static String forZsh(String script) {
       return """
-          #compdef setkeeper
-          setopt localoptions
-          compopt() { :; }
-          %s
-          unalias compopt
-          _bash_complete -o default -F _complete_setkeeper
-          """
+      #compdef setkeeper
+      setopt localoptions
+      compopt() { :; }
+      %s
+      unalias compopt
+      _bash_complete -o default -F _complete_setkeeper
+      """
           .formatted(script);
     }
   }

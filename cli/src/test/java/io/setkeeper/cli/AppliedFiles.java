@@ -110,14 +110,13 @@ public final class AppliedFiles implements AutoCloseable {
   /** Makes the StatefulSets those of a release of the chart, and writes its values. */
   public Path asRelease(String values) throws IOException {
     statefulSets()
-        .forEach(
-            name ->
-                change(
-                    name,
-                    it ->
-                        Json.with(it, "metadata", "annotations")
-                            .put(ChartValues.APPLIED, "{}")
-                            .put("meta.helm.sh/release-name", "shop")));
+        .forEach(name ->
+            change(
+                name,
+                it ->
+                    Json.with(it, "metadata", "annotations")
+                        .put(ChartValues.APPLIED, "{}")
+                        .put("meta.helm.sh/release-name", "shop")));
     return Files.writeString(directory.resolveSibling("values.yaml"), values);
   }
 

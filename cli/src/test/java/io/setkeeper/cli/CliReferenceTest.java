@@ -95,9 +95,8 @@ class CliReferenceTest {
             .map(CliReferenceTest::table)
             .collect(joining("", INTRODUCTION, "")));
     subcommands(cli)
-        .forEach(
-            command ->
-                pages.put(COMMANDS.resolve(command.getCommandName() + ".md"), page(command)));
+        .forEach(command ->
+            pages.put(COMMANDS.resolve(command.getCommandName() + ".md"), page(command)));
     return pages;
   }
 

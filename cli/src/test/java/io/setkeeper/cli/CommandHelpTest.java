@@ -103,11 +103,10 @@ class CommandHelpTest {
     assertThat(
             List.of(
                 "status", "explain", "history", "advise", "connect", "backup list", "check dir"))
-        .map(
-            command ->
-                parse(command + " -o " + word).mixins().values().stream()
-                    .map(CommandSpec::userObject)
-                    .anyMatch(it -> it instanceof FormatOption format && format.isJson()))
+        .map(command ->
+            parse(command + " -o " + word).mixins().values().stream()
+                .map(CommandSpec::userObject)
+                .anyMatch(it -> it instanceof FormatOption format && format.isJson()))
         .containsOnly(isJson);
   }
 }

@@ -95,11 +95,10 @@ final class CommandModes {
   /** Every command, and every command with each of its options. */
   Stream<String> commandsAndOptions() {
     return commands()
-        .flatMap(
-            command ->
-                Stream.concat(
-                    Stream.of(name(command)),
-                    command.getCommandSpec().options().stream().map(it -> name(command, it))));
+        .flatMap(command ->
+            Stream.concat(
+                Stream.of(name(command)),
+                command.getCommandSpec().options().stream().map(it -> name(command, it))));
   }
 
   /** The commands and modes that need a test. */

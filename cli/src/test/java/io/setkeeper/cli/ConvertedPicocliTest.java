@@ -36,13 +36,11 @@ class ConvertedPicocliTest {
         Stream<Path> classes = Files.list(jar.getPath("picocli"))) {
       assertThat(classes)
           .isNotEmpty()
-          .allSatisfy(
-              file -> {
-                assertThat(ClassFile.of().parse(file).majorVersion())
-                    .isGreaterThanOrEqualTo(ClassFile.JAVA_7_VERSION);
-                Class.forName(
-                    file.toString().replace(".class", "").replace('/', '.'), true, loader);
-              });
+          .allSatisfy(file -> {
+            assertThat(ClassFile.of().parse(file).majorVersion())
+                .isGreaterThanOrEqualTo(ClassFile.JAVA_7_VERSION);
+            Class.forName(file.toString().replace(".class", "").replace('/', '.'), true, loader);
+          });
     }
   }
 

@@ -34,41 +34,38 @@ final class MessageSearches {
   static Map<String, Set<String>> in(Map<String, String> sources) {
     Map<String, List<MatchResult>> tokens = new HashMap<>();
     Map<String, String> constants = new HashMap<>();
-    sources.forEach(
-        (type, source) -> {
-          var texts =
-              TOKEN
-                  .matcher(source)
-                  .results()
-                  .filter(it -> it.start("literal") >= 0 || it.start("constant") >= 0)
-                  .toList();
-          texts.stream()
-              .filter(it -> it.group("defined") != null && it.group("literal") != null)
-              .forEach(it -> constants.put(type + "." + it.group("defined"), it.group("literal")));
-          tokens.put(type, texts.stream().filter(it -> it.group("defined") == null).toList());
-        });
+    sources.forEach((type, source) -> {
+      var texts =
+          TOKEN
+              .matcher(source)
+              .results()
+              .filter(it -> it.start("literal") >= 0 || it.start("constant") >= 0)
+              .toList();
+      texts.stream()
+          .filter(it -> it.group("defined") != null && it.group("literal") != null)
+          .forEach(it -> constants.put(type + "." + it.group("defined"), it.group("literal")));
+      tokens.put(type, texts.stream().filter(it -> it.group("defined") == null).toList());
+    });
 
     StringBuilder written = new StringBuilder();
     Map<String, Set<String>> searched = new TreeMap<>();
-    tokens.forEach(
-        (type, all) -> {
-          for (MatchResult token : all) {
-            String name = token.group("constant");
-            String text =
-                name == null
-                    ? token.group("literal")
-                    : constants.getOrDefault(name.contains(".") ? name : type + "." + name, "");
-            if (token.group("search") == null) {
-              written.append(text).append('\n');
-            } else {
-              PHRASE
-                  .matcher(text)
-                  .results()
-                  .forEach(
-                      it -> searched.computeIfAbsent(type, _ -> new TreeSet<>()).add(it.group()));
-            }
-          }
-        });
+    tokens.forEach((type, all) -> {
+      for (MatchResult token : all) {
+        String name = token.group("constant");
+        String text =
+            name == null
+                ? token.group("literal")
+                : constants.getOrDefault(name.contains(".") ? name : type + "." + name, "");
+        if (token.group("search") == null) {
+          written.append(text).append('\n');
+        } else {
+          PHRASE
+              .matcher(text)
+              .results()
+              .forEach(it -> searched.computeIfAbsent(type, _ -> new TreeSet<>()).add(it.group()));
+        }
+      }
+    });
     searched.values().forEach(phrases -> phrases.removeIf(it -> written.indexOf(it) < 0));
     searched.values().removeIf(Set::isEmpty);
     return searched;

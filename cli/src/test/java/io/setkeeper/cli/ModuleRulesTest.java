@@ -358,10 +358,9 @@ class ModuleRulesTest {
   @TestFactory
   Stream<DynamicTest> aModuleHasOnlyItsAllowedDependencies() {
     return ALLOWED.entrySet().stream()
-        .map(
-            module ->
-                DynamicTest.dynamicTest(
-                    module.getKey(), () -> check(module.getKey(), module.getValue())));
+        .map(module ->
+            DynamicTest.dynamicTest(
+                module.getKey(), () -> check(module.getKey(), module.getValue())));
   }
 
   private static void check(String module, List<String> allowed) {
@@ -583,10 +582,8 @@ class ModuleRulesTest {
     assertThat(callers(OperationInventory.class, "blocking")).contains("MaintainedSet");
     assertThat(callers(OperationMarks.class, "alerting")).contains("StateMapper");
     assertThat(callers(OperationProgress.class, "of"))
-        .allMatch(
-            it ->
-                it.matches(
-                    ".*Progress|(Cluster|Repository)Change|OperationInventory|DrainProcedure"));
+        .allMatch(it ->
+            it.matches(".*Progress|(Cluster|Repository)Change|OperationInventory|DrainProcedure"));
   }
 
   /** One stores the flag, and one corrects it. All other classes ask the situation. */
@@ -706,16 +703,11 @@ class ModuleRulesTest {
     for (Path file : sources()) {
       String path = file.toString();
       Identifiers.in(Files.readString(file))
-          .filter(
-              it ->
-                  substitute
-                      .matcher(established.matcher(Identifiers.words(it)).replaceAll(""))
-                      .find())
-          .filter(
-              it ->
-                  KEPT_NAMES.entrySet().stream()
-                      .noneMatch(
-                          kept -> it.matches(kept.getKey()) && path.matches(kept.getValue())))
+          .filter(it ->
+              substitute.matcher(established.matcher(Identifiers.words(it)).replaceAll("")).find())
+          .filter(it ->
+              KEPT_NAMES.entrySet().stream()
+                  .noneMatch(kept -> it.matches(kept.getKey()) && path.matches(kept.getValue())))
           .forEach(it -> found.add(file.getFileName() + ": " + it));
     }
     assertThat(found).as("Use the terms of docs/reference/glossary.md").isEmpty();

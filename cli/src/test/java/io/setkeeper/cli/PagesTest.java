@@ -71,14 +71,13 @@ class PagesTest {
         .containsExactlyElementsOf(
             Arrays.stream(LegacyFailure.values()).map(LegacyFailure::number).toList());
     assertThat(LegacyFailure.values())
-        .allSatisfy(
-            failure ->
-                assertThat(rows.get(failure.number()))
-                    .as(failure.title())
-                    .containsPattern(
-                        failure.scenario().isEmpty()
-                            ? TEST
-                            : Pattern.compile("`ScenariosTest." + failure.scenario() + "`")));
+        .allSatisfy(failure ->
+            assertThat(rows.get(failure.number()))
+                .as(failure.title())
+                .containsPattern(
+                    failure.scenario().isEmpty()
+                        ? TEST
+                        : Pattern.compile("`ScenariosTest." + failure.scenario() + "`")));
   }
 
   /**

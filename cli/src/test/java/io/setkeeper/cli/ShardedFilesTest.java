@@ -118,9 +118,8 @@ class ShardedFilesTest {
                   .flatMap(it -> Fields.objects(it, "spec", "ingress").stream())
                   .filter(rule -> rule.findValue("ipBlock") == null))
           .singleElement()
-          .satisfies(
-              rule ->
-                  assertThat(rule.findValuesAsString("port")).containsExactly("27017", "15008"));
+          .satisfies(rule ->
+              assertThat(rule.findValuesAsString("port")).containsExactly("27017", "15008"));
     }
   }
 
@@ -159,11 +158,10 @@ class ShardedFilesTest {
     run("modernize --in-place " + BACKUP, directory).succeeded();
 
     assertThat(List.of(part("config"), part("shard-0"), part("shard-1")))
-        .allSatisfy(
-            it ->
-                assertThat(it)
-                    .contains("name: shop-backup\n", "name: shop-backup-password")
-                    .doesNotContain("RESTIC_"));
+        .allSatisfy(it ->
+            assertThat(it)
+                .contains("name: shop-backup\n", "name: shop-backup-password")
+                .doesNotContain("RESTIC_"));
     assertThat(directory.resolve("private/backup.yaml"))
         .content()
         .containsOnlyOnce("RESTIC_PASSWORD");
@@ -174,20 +172,20 @@ class ShardedFilesTest {
       delimiter = '|',
       textBlock =
           """
-  router  | (?s).+                    | ''                         | cluster-parts
-  shard-1 | .*--shardsvr.*            | ''                         | cluster-parts
-  shard-1 | - shop-shard-1            | - shop-shard-0             | cluster-parts
-  router  | shop-config/              | rs0/                       | configdb
-  router  | default.svc               | other.svc                  | configdb
-  router  | local:27017               | local:27019                | configdb
-  router  | clusterIP: None           | ''                         | router-service
-  router  | .*--bind_ip_all.*         | ''                         | bind-address
-  router  | secretName: shop-auth     | secretName: other          | cluster-key
-  router  | .*--keyFile.*\\n.*         | ''                         | cluster-key
-  router  | requireTLS                | disabled                   | cluster-tls
-  shard-0 | .*--port.*\\n.*            | ''                         | cluster-port
-  config  | .*--dbpath.*\\n.*          | ''                         | no-volume
-  """)
+          router  | (?s).+                    | ''                         | cluster-parts
+          shard-1 | .*--shardsvr.*            | ''                         | cluster-parts
+          shard-1 | - shop-shard-1            | - shop-shard-0             | cluster-parts
+          router  | shop-config/              | rs0/                       | configdb
+          router  | default.svc               | other.svc                  | configdb
+          router  | local:27017               | local:27019                | configdb
+          router  | clusterIP: None           | ''                         | router-service
+          router  | .*--bind_ip_all.*         | ''                         | bind-address
+          router  | secretName: shop-auth     | secretName: other          | cluster-key
+          router  | .*--keyFile.*\\n.*         | ''                         | cluster-key
+          router  | requireTLS                | disabled                   | cluster-tls
+          shard-0 | .*--port.*\\n.*            | ''                         | cluster-port
+          config  | .*--dbpath.*\\n.*          | ''                         | no-volume
+          """)
   void checkFindsAMistakeInAPart(String part, String pattern, String by, String check)
       throws IOException {
     edit(part, pattern, by);

@@ -82,11 +82,10 @@ public final class BackupListCommand implements Callable<Integer> {
     MongoSet any =
         opened.cluster().sets().stream()
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new CommandException(
-                        opened.cluster() + " has only routers",
-                        "Specify its repository: --from REPOSITORY"));
+            .orElseThrow(() ->
+                new CommandException(
+                    opened.cluster() + " has only routers",
+                    "Specify its repository: --from REPOSITORY"));
     return listOwn(opened.open(any), why -> printReports(opened, why));
   }
 

@@ -80,9 +80,8 @@ final class BackupPullCommand implements Callable<Integer> {
     Map<String, String> variables = new HashMap<>(options.variables());
     environment.variables().keySet().stream()
         .filter(it -> it.matches(FILES))
-        .forEach(
-            it ->
-                environment.get(it).ifPresent(file -> variables.put(it, absolute(Path.of(file)))));
+        .forEach(it ->
+            environment.get(it).ifPresent(file -> variables.put(it, absolute(Path.of(file)))));
     variables.put(
         RepositoryVariables.PASSWORD,
         new DirectRepositoryReader(options.source().text(), environment).password());

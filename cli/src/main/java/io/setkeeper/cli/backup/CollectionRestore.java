@@ -92,11 +92,10 @@ final class CollectionRestore implements RestoreMode {
   @Override
   public int run(RestoreArguments arguments) throws InterruptedException {
     String name =
-        collection.orElseThrow(
-            () ->
-                new CommandException(
-                    chosenBy().orElseThrow() + " needs --collection",
-                    "Specify what to restore: --collection DB.NAME"));
+        collection.orElseThrow(() ->
+            new CommandException(
+                chosenBy().orElseThrow() + " needs --collection",
+                "Specify what to restore: --collection DB.NAME"));
     Optional<String> other = firstGiven(OF_A_NEW_SET);
     if (other.isPresent()) {
       throw new CommandException(

@@ -255,16 +255,13 @@ final class FromOption {
    * --from}.
    */
   Optional<StorageKeyRenewal> renewal(Kube kube) {
-    return from.map(
-        it ->
-            new StorageKeyRenewal(
-                kube,
-                RepositorySecret.keysIn(
-                    streams.environment(),
-                    inCluster
-                        .map(RepositoryAddress::new)
-                        .orElseGet(() -> RepositoryAddress.of(it))),
-                () -> opens(it)));
+    return from.map(it ->
+        new StorageKeyRenewal(
+            kube,
+            RepositorySecret.keysIn(
+                streams.environment(),
+                inCluster.map(RepositoryAddress::new).orElseGet(() -> RepositoryAddress.of(it))),
+            () -> opens(it)));
   }
 
   private boolean opens(String repository) {
@@ -415,13 +412,11 @@ final class FromOption {
   static StoredSets select(StoredSets all, SetOption set, Optional<String> into) {
     // Restored sets may back up to the same repository. A namespace gets its own set back.
     Optional<String> own =
-        into.filter(
-            namespace ->
-                all.all().stream()
-                    .anyMatch(
-                        it ->
-                            it.namespace().equals(namespace)
-                                && it.name().startsWith(set.named().orElse(""))));
+        into.filter(namespace ->
+            all.all().stream()
+                .anyMatch(it ->
+                    it.namespace().equals(namespace)
+                        && it.name().startsWith(set.named().orElse(""))));
     StoredSets meant =
         (set.name().isStatefulSet() ? all.withoutClusters() : all)
             .only(set.runtime().givenNamespace().or(() -> own), set.named());
@@ -443,12 +438,11 @@ final class FromOption {
 
   static String backupImageBeside(String sidecar) {
     return BackupImageName.beside(sidecar, Dist.ofProcess().version())
-        .orElseThrow(
-            () ->
-                new CommandException(
-                    "The backup image can't be derived from --sidecar-image " + sidecar,
-                    "Specify the image that you pushed: --backup-image IMAGE"
-                        + " (docs/deploy/images.md#push-the-images)"));
+        .orElseThrow(() ->
+            new CommandException(
+                "The backup image can't be derived from --sidecar-image " + sidecar,
+                "Specify the image that you pushed: --backup-image IMAGE"
+                    + " (docs/deploy/images.md#push-the-images)"));
   }
 
   void checkRuntime(TargetOptions runtime) {

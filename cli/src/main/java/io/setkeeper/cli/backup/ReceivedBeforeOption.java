@@ -35,10 +35,9 @@ final class ReceivedBeforeOption {
   static Instant parse(String text) {
     return RestoreTime.target(text, Instant.now(), ZoneId.systemDefault())
         .second()
-        .orElseThrow(
-            () ->
-                new CommandException(
-                    NAME + " can't be 'latest'",
-                    "Specify a time before the intruder arrived, such as '2026-12-17 14:03:07'"));
+        .orElseThrow(() ->
+            new CommandException(
+                NAME + " can't be 'latest'",
+                "Specify a time before the intruder arrived, such as '2026-12-17 14:03:07'"));
   }
 }

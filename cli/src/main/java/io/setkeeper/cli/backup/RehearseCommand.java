@@ -162,10 +162,9 @@ public final class RehearseCommand implements Callable<Integer>, CommandAfterDas
             PERMISSIONS,
             at -> {
               Optional<UpgradeRequest> upgrade =
-                  version.map(
-                      it ->
-                          TargetVersionOptions.request(
-                              at.runtime(), Optional.of(it), true, mongod, progress()::println));
+                  version.map(it ->
+                      TargetVersionOptions.request(
+                          at.runtime(), Optional.of(it), true, mongod, progress()::println));
               return rehearse(
                   at,
                   choice,
@@ -245,10 +244,8 @@ public final class RehearseCommand implements Callable<Integer>, CommandAfterDas
     try (ShutdownSignal.Action _ =
         ShutdownSignal.then("rehearsal", () -> progress.println(rehearsal.continuation()))) {
       RehearsalReport report =
-          rehearsal.run(
-              (operation, wording, interval) ->
-                  new OperationRunner(wording, interval, timeout, progress::println)
-                      .run(operation));
+          rehearsal.run((operation, wording, interval) ->
+              new OperationRunner(wording, interval, timeout, progress::println).run(operation));
       progress.println();
       print(report.json(), report.lines());
       return report.hasPassed() ? ExitCode.OK : ExitCode.NOT_HEALTHY;

@@ -36,10 +36,9 @@ record RestoreArguments(
    */
   RestoreRequest request() {
     String time =
-        to.orElseThrow(
-            () ->
-                new CommandException(
-                    "Missing required option: '--to=TIME'", "See: setkeeper restore --help"));
+        to.orElseThrow(() ->
+            new CommandException(
+                "Missing required option: '--to=TIME'", "See: setkeeper restore --help"));
     return permanent.addTo(options.request(time, false, replicas));
   }
 

@@ -98,13 +98,12 @@ public final class ShardCommand implements Callable<Integer> {
         .filter(it -> it.name().equals(cluster.name()))
         .findFirst()
         .map(opened::open)
-        .orElseThrow(
-            () ->
-                new CommandException(
-                    cluster.name() + " is already a sharded cluster",
-                    "To add a shard: setkeeper add shard "
-                        + cluster.name()
-                        + opened.runtime().options(cluster.namespace())));
+        .orElseThrow(() ->
+            new CommandException(
+                cluster.name() + " is already a sharded cluster",
+                "To add a shard: setkeeper add shard "
+                    + cluster.name()
+                    + opened.runtime().options(cluster.namespace())));
   }
 
   private int run(MongoDeployment.ReplicaSet opened) throws InterruptedException {

@@ -28,14 +28,13 @@ public record OpenProxies(Connect connect, ConnectReporter reporter) {
           Thread.ofPlatform()
               .name("connect")
               .daemon()
-              .start(
-                  () -> {
-                    try {
-                      stay();
-                    } catch (InterruptedException ended) {
-                      Thread.currentThread().interrupt();
-                    }
-                  });
+              .start(() -> {
+                try {
+                  stay();
+                } catch (InterruptedException ended) {
+                  Thread.currentThread().interrupt();
+                }
+              });
       int code = child.await();
       following.interrupt();
       following.join();

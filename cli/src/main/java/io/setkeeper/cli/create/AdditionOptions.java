@@ -76,24 +76,22 @@ final class AdditionOptions {
   List<Rule> rules(Bundle kept) {
     CreateCommand.checkPullSecrets(pullSecrets);
     MemberOptions.checkVariables(env);
-    parameters.forEach(
-        (name, value) ->
-            CreateCommand.require(
-                "--set-parameter",
-                name + "=" + value,
-                "[\\w.]+=[\\w.,:/+-]*",
-                "NAME=VALUE, with letters, digits and _.,:/+- in the value"));
+    parameters.forEach((name, value) ->
+        CreateCommand.require(
+            "--set-parameter",
+            name + "=" + value,
+            "[\\w.]+=[\\w.,:/+-]*",
+            "NAME=VALUE, with letters, digits and _.,:/+- in the value"));
     cpu.ifPresent(MemberOptions::checkCpu);
     if (user.isEmpty() && (database.isPresent() || roles.isPresent())) {
       throw new CommandException("--database and --roles need --user", "Add --user USER");
     }
-    user.ifPresent(
-        it ->
-            CreateCommand.require(
-                "--user",
-                it,
-                "[A-Za-z0-9]([\\w.@+-]{0,61}[A-Za-z0-9])?",
-                "up to 63 letters, digits and _.@+-, with a letter or digit at both ends"));
+    user.ifPresent(it ->
+        CreateCommand.require(
+            "--user",
+            it,
+            "[A-Za-z0-9]([\\w.@+-]{0,61}[A-Za-z0-9])?",
+            "up to 63 letters, digits and _.@+-, with a letter or digit at both ends"));
     database.ifPresent(CreateCommand::checkDatabase);
     roles.ifPresent(CreateCommand::checkRoles);
     Optional<String> size = memory.map(it -> MemberOptions.memory(it).text());

@@ -152,9 +152,8 @@ public final class CreateCommand implements Callable<Integer> {
     monitoring.check();
     NewSet fitted =
         source
-            .map(
-                it ->
-                    JoiningSet.read(it, asked, rules.kubeContext(), rules.cluster(), Instant.now()))
+            .map(it ->
+                JoiningSet.read(it, asked, rules.kubeContext(), rules.cluster(), Instant.now()))
             .orElse(asked);
     Optional<ClusterSurvey> survey =
         rules
@@ -188,14 +187,13 @@ public final class CreateCommand implements Callable<Integer> {
     warnings.addAll(files.findings());
     List<Checklist> checklists =
         survey
-            .map(
-                it ->
-                    Checklist.of(
-                        objects(set, files),
-                        List.copyOf(warnings),
-                        List.of(directory.path().toString()),
-                        rules.cluster(),
-                        _ -> it))
+            .map(it ->
+                Checklist.of(
+                    objects(set, files),
+                    List.copyOf(warnings),
+                    List.of(directory.path().toString()),
+                    rules.cluster(),
+                    _ -> it))
             .orElse(List.of());
     if (writesValues) {
       JoinValues values = new JoinValues(set, set.join().orElseThrow());

@@ -103,23 +103,22 @@ public final class JoinOptions {
     return source
         .map(it -> JoinAddress.parse(it, namespace))
         .or(() -> active.map(activeSite))
-        .map(
-            it ->
-                new JoinRequest(
-                    it,
-                    active.isPresent() ? JoinPurpose.STANDBY : JoinPurpose.MIGRATION,
-                    context,
-                    user,
-                    password,
-                    key,
-                    authorities,
-                    certificate,
-                    networks,
-                    acceptsRisks,
-                    given().contains("--mongodb-image"),
-                    given().contains("--storage"),
-                    streams.environment(),
-                    JoinOptions::prompt));
+        .map(it ->
+            new JoinRequest(
+                it,
+                active.isPresent() ? JoinPurpose.STANDBY : JoinPurpose.MIGRATION,
+                context,
+                user,
+                password,
+                key,
+                authorities,
+                certificate,
+                networks,
+                acceptsRisks,
+                given().contains("--mongodb-image"),
+                given().contains("--storage"),
+                streams.environment(),
+                JoinOptions::prompt));
   }
 
   private static Optional<String> prompt(String user) {

@@ -146,11 +146,10 @@ final class MemberOptions {
   private static Quantity size(String option, String text, String least) {
     return Quantity.parse(text)
         .filter(size -> size.compareTo(Quantity.parse(least).orElseThrow()) >= 0)
-        .orElseThrow(
-            () ->
-                new CommandException(
-                    "%s: '%s' is not a size of %s or more".formatted(option, text, least),
-                    "Use a Kubernetes quantity, such as 16Gi"));
+        .orElseThrow(() ->
+            new CommandException(
+                "%s: '%s' is not a size of %s or more".formatted(option, text, least),
+                "Use a Kubernetes quantity, such as 16Gi"));
   }
 
   /**

@@ -105,10 +105,9 @@ public final class ModernizeCommand implements Callable<Integer> {
             write(manifests, read.getOrDefault(true, List.of()), result.files(), added));
     rules
         .identitySetup(result.files(), options.namespace())
-        .map(
-            it ->
-                it
-                    + "restic prefers keys, so remove any from the backups' Secret before the pods restart.")
+        .map(it ->
+            it
+                + "restic prefers keys, so remove any from the backups' Secret before the pods restart.")
         .ifPresent(it -> written.add(new Note(String.join(" ", paths), "--backup-identity", it)));
     PrintWriter err = streams.err();
     Report.lines(withRemarks(result, manifests, added, written, warnings), report)
@@ -200,10 +199,9 @@ public final class ModernizeCommand implements Callable<Integer> {
       List<Diagnostic> warnings) {
     Stream<Note> remarks =
         files.stream()
-            .flatMap(
-                file ->
-                    file.remark().stream()
-                        .map(r -> new Note(file.source().name(), "line " + r.line(), r.what())));
+            .flatMap(file ->
+                file.remark().stream()
+                    .map(r -> new Note(file.source().name(), "line " + r.line(), r.what())));
     return new Result(
         result.files(),
         Stream.concat(

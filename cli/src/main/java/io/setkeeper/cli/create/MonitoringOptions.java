@@ -59,17 +59,15 @@ final class MonitoringOptions {
       throw new CommandException(
           "--monitoring-label and --monitoring-namespace need --monitoring", "Add --monitoring");
     }
-    namespace.ifPresent(
-        it ->
-            CreateCommand.require(
-                "--monitoring-namespace", it, CreateCommand.LABEL, "the name of a namespace"));
-    labels.forEach(
-        (key, value) ->
-            CreateCommand.require(
-                "--monitoring-label",
-                key + "=" + value,
-                LABEL,
-                "a Kubernetes label, such as release=stack"));
+    namespace.ifPresent(it ->
+        CreateCommand.require(
+            "--monitoring-namespace", it, CreateCommand.LABEL, "the name of a namespace"));
+    labels.forEach((key, value) ->
+        CreateCommand.require(
+            "--monitoring-label",
+            key + "=" + value,
+            LABEL,
+            "a Kubernetes label, such as release=stack"));
   }
 
   /** The objects for a cluster's Prometheus. The options take precedence over what it shows. */

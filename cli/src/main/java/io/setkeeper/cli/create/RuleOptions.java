@@ -255,16 +255,15 @@ final class RuleOptions {
         namespace
             .or(() -> cluster.map(KubernetesFacts::namespace))
             .orElse(Manifests.DEFAULT_NAMESPACE),
-        backup.map(
-            repository ->
-                new BackupOptions(
-                    repository,
-                    RandomSecrets.password(),
-                    ImageName.isPinned(sidecar) && ImageName.tag(sidecar).isEmpty()
-                        ? Dist.ofProcess().version()
-                        : ImageName.tag(sidecar),
-                    keep.value(),
-                    backupCa)),
+        backup.map(repository ->
+            new BackupOptions(
+                repository,
+                RandomSecrets.password(),
+                ImageName.isPinned(sidecar) && ImageName.tag(sidecar).isEmpty()
+                    ? Dist.ofProcess().version()
+                    : ImageName.tag(sidecar),
+                keep.value(),
+                backupCa)),
         snapshotClass,
         backupImage,
         network.wish(cluster),
@@ -285,11 +284,10 @@ final class RuleOptions {
     }
     CloudIdentity identity =
         CloudIdentity.parse(backupIdentity.get())
-            .orElseThrow(
-                () ->
-                    new CommandException(
-                        "--backup-identity can't be '%s'".formatted(backupIdentity.get()),
-                        "Use " + CloudIdentity.FORMS));
+            .orElseThrow(() ->
+                new CommandException(
+                    "--backup-identity can't be '%s'".formatted(backupIdentity.get()),
+                    "Use " + CloudIdentity.FORMS));
     backup.ifPresent(repository -> IdentitySetup.requireFit(identity, repository));
     return Optional.of(identity);
   }

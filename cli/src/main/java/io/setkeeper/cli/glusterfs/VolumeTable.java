@@ -31,15 +31,14 @@ final class VolumeTable {
     rows.add(List.of("VOLUME", "SIZE", "MACHINES", "AGE", "CLAIM"));
     volumes.stream()
         .sorted(Comparator.comparing(Volume::created).thenComparing(Volume::name))
-        .forEach(
-            volume ->
-                rows.add(
-                    List.of(
-                        volume.name(),
-                        volume.size() + "Gi",
-                        volume.bricks().stream().map(Brick::host).collect(joining(",")),
-                        age(volume.created(), now),
-                        pvc(volume, known))));
+        .forEach(volume ->
+            rows.add(
+                List.of(
+                    volume.name(),
+                    volume.size() + "Gi",
+                    volume.bricks().stream().map(Brick::host).collect(joining(",")),
+                    age(volume.created(), now),
+                    pvc(volume, known))));
     return Columns.aligned(rows);
   }
 

@@ -11,10 +11,9 @@ public final class DurationConverter implements ITypeConverter<Duration> {
   public Duration convert(String text) {
     Duration time =
         Durations.parse(text.matches("\\d+") ? text + "s" : text)
-            .orElseThrow(
-                () ->
-                    new TypeConversionException(
-                        "'" + text + "' is not a duration: use 120, 120s, 2m or 1h30m"));
+            .orElseThrow(() ->
+                new TypeConversionException(
+                    "'" + text + "' is not a duration: use 120, 120s, 2m or 1h30m"));
     if (time.compareTo(Duration.ofDays(1)) > 0) {
       throw new TypeConversionException("'" + text + "' is more than a day");
     }

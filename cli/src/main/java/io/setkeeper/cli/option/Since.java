@@ -30,11 +30,10 @@ public final class Since {
         .flatMap(today -> time(time, today, zone).stream())
         .filter(it -> !it.isAfter(now))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new CommandException(
-                    "--since '%s' is neither an age nor a time in the past".formatted(given),
-                    "Write it as 90m, 12h or 2d, as 22:00, or as '2026-12-17 22:00'"));
+        .orElseThrow(() ->
+            new CommandException(
+                "--since '%s' is neither an age nor a time in the past".formatted(given),
+                "Write it as 90m, 12h or 2d, as 22:00, or as '2026-12-17 22:00'"));
   }
 
   private static Optional<Instant> time(String text, Instant today, ZoneId zone) {

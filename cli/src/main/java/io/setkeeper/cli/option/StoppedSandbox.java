@@ -42,10 +42,9 @@ public final class StoppedSandbox extends RuntimeException {
     CommandException plain = ServerProcess.notRunning(directory);
     return current
         .map(context -> refuseChange(directory, context))
-        .orElseGet(
-            () ->
-                new CommandException(
-                    plain.what(), plain.remedy() + "; or a cluster: --context CONTEXT"));
+        .orElseGet(() ->
+            new CommandException(
+                plain.what(), plain.remedy() + "; or a cluster: --context CONTEXT"));
   }
 
   /**

@@ -29,15 +29,12 @@ public final class TargetVersionOptions {
     TargetVersion target =
         MongoVersion.parse(version)
             .filter(release -> version.matches("[0-9]+(\\.[0-9]+){1,2}"))
-            .map(
-                release ->
-                    new TargetVersion(
-                        release, version, image, imagesBefore(release, via, imageOption)))
-            .orElseThrow(
-                () ->
-                    new CommandException(
-                        "'%s' is not a MongoDB version".formatted(version),
-                        "Use a version such as 8.0 or " + VersionTable.BUILT_IN.defaultVersion()));
+            .map(release ->
+                new TargetVersion(release, version, image, imagesBefore(release, via, imageOption)))
+            .orElseThrow(() ->
+                new CommandException(
+                    "'%s' is not a MongoDB version".formatted(version),
+                    "Use a version such as 8.0 or " + VersionTable.BUILT_IN.defaultVersion()));
     checkImages(target);
     return target;
   }
@@ -53,12 +50,11 @@ public final class TargetVersionOptions {
       String release, String named, MongoVersion last, String imageOption) {
     return MongoVersion.parse(release)
         .filter(it -> it.toString().equals(release) && it.compareTo(last) < 0 && !named.isBlank())
-        .orElseThrow(
-            () ->
-                new CommandException(
-                    "--via %s=%s does not name a version before %s and its image"
-                        .formatted(release, named, last),
-                    "Write it as --via 7.0=IMAGE. For the target version, use " + imageOption));
+        .orElseThrow(() ->
+            new CommandException(
+                "--via %s=%s does not name a version before %s and its image"
+                    .formatted(release, named, last),
+                "Write it as --via 7.0=IMAGE. For the target version, use " + imageOption));
   }
 
   private static void checkImages(TargetVersion target) {

@@ -80,10 +80,9 @@ final class TlsOnCommand implements Callable<Integer> {
           "Use only one of them");
     }
     Optional<TlsSecret> named =
-        secret.map(
-            name ->
-                new TlsSecret(
-                    name, certificate.orElse(TlsSecret.CERTIFICATE), ca.orElse(TlsSecret.CA)));
+        secret.map(name ->
+            new TlsSecret(
+                name, certificate.orElse(TlsSecret.CERTIFICATE), ca.orElse(TlsSecret.CA)));
     TlsRequest request = new TlsRequest.On(named, source, require, anyClient, shutOut);
     return steps.runOnDeployment(
         Aspect.TLS,

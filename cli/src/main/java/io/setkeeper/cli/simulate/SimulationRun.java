@@ -92,14 +92,12 @@ final class SimulationRun {
             report.pace()));
     report
         .failure()
-        .ifPresent(
-            result -> {
-              lines.add(
-                  "VIOLATION in seed %d: %s"
-                      .formatted(
-                          result.seed(), result.violation().map(Object::toString).orElse("")));
-              lines.add("To reproduce: " + Campaign.replay(result.seed()));
-            });
+        .ifPresent(result -> {
+          lines.add(
+              "VIOLATION in seed %d: %s"
+                  .formatted(result.seed(), result.violation().map(Object::toString).orElse("")));
+          lines.add("To reproduce: " + Campaign.replay(result.seed()));
+        });
     report.missing().forEach(mark -> lines.add("NOT REACHED by any seed: " + mark));
     if (report.isStopped()) {
       lines.add(

@@ -34,7 +34,8 @@ class RestoreCommandTest {
            {"name": "mongo", "image": "mongo", "command": ["mongod", "--replSet", "rs0"],
             "volumeMounts": [{"name": "data", "mountPath": "/data/db"}]},
            {"name": "backup", "image": "mongo", "command": ["java"],
-            "env": [{"name": "SETKEEPER_BACKUP_OF", "value": "shop/mongo"}]}]}}}}""";
+            "env": [{"name": "SETKEEPER_BACKUP_OF", "value": "shop/mongo"}]}]}}}}\
+      """;
 
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();
@@ -103,12 +104,10 @@ class RestoreCommandTest {
   void anInPlaceRestoreIsRefusedBeforeAnyChangeWithoutPermissionForVolumes() {
     String review = "POST /apis/authorization.k8s.io/v1/selfsubjectaccessreviews";
     var _ =
-        api.reacting(
-            (_, body) ->
-                api.with(
-                    review,
-                    "{\"status\": {\"allowed\": %s}}"
-                        .formatted(!body.contains("persistentvolumes"))));
+        api.reacting((_, body) ->
+            api.with(
+                review,
+                "{\"status\": {\"allowed\": %s}}".formatted(!body.contains("persistentvolumes"))));
 
     assertThat(run("restore --in-place --to latest --yes")).isEqualTo(2);
 

@@ -101,15 +101,14 @@ class ResumedRestoreTest {
     AtomicBoolean hasStarted = new AtomicBoolean();
     AtomicInteger reads = new AtomicInteger();
     var _ =
-        api.reacting(
-            (request, body) -> {
-              if (left.get() <= 0 || (hasStarted.get() && reads.incrementAndGet() > 1)) {
-                api.failNext(401);
-              } else if (!request.startsWith("GET") && !request.contains("dryRun")) {
-                left.decrementAndGet();
-                hasStarted.compareAndSet(false, body.contains("-started"));
-              }
-            });
+        api.reacting((request, body) -> {
+          if (left.get() <= 0 || (hasStarted.get() && reads.incrementAndGet() > 1)) {
+            api.failNext(401);
+          } else if (!request.startsWith("GET") && !request.contains("dryRun")) {
+            left.decrementAndGet();
+            hasStarted.compareAndSet(false, body.contains("-started"));
+          }
+        });
     assertThat(run(command)).as(() -> output).isEqualTo(2);
     var _ = api.reacting((_, _) -> {});
     return hasStarted.get();
@@ -343,15 +342,15 @@ class ResumedRestoreTest {
     String failed =
         """
         {"items": [{"metadata": {"name": "mongo-0", "namespace": "mine"}, "status": {"initContainerStatuses": [
-          {"name": "restore", "state": {"terminated": {"exitCode": 1, "message": "no space"}}}]}}]}""";
+          {"name": "restore", "state": {"terminated": {"exitCode": 1, "message": "no space"}}}]}}]}\
+        """;
     var _ =
         api.with(pods + "/mongo-0/log", "Fetching\nno space\n")
-            .reacting(
-                (request, _) -> {
-                  if (request.matches("(POST|DELETE) .*/statefulsets.*")) {
-                    var _ = api.with(pods, request.startsWith("POST") ? failed : "{}");
-                  }
-                });
+            .reacting((request, _) -> {
+              if (request.matches("(POST|DELETE) .*/statefulsets.*")) {
+                var _ = api.with(pods, request.startsWith("POST") ? failed : "{}");
+              }
+            });
 
     assertThat(run(INTO)).isEqualTo(2);
 

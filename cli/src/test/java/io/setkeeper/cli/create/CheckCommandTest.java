@@ -52,11 +52,10 @@ class CheckCommandTest {
 
     assertThat(check(saved(faulty, "UTF-8"), "-o", "json")).isEqualTo(ExitCode.FAULTY);
     assertThat(Json.MAPPER.readTree(out.toString()))
-        .anySatisfy(
-            finding -> {
-              assertThat(Json.text(finding, "check")).isEqualTo("selector");
-              assertThat(Json.text(finding, "remedy")).isNotEmpty();
-            });
+        .anySatisfy(finding -> {
+          assertThat(Json.text(finding, "check")).isEqualTo("selector");
+          assertThat(Json.text(finding, "remedy")).isNotEmpty();
+        });
   }
 
   @Test

@@ -336,10 +336,9 @@ class ChecklistTest {
             "network-policy",
             "tls");
     assertThat(cloud.checklist("shop").values())
-        .allMatch(
-            it ->
-                Json.text(it, "severity")
-                    .equals(Json.text(it, "state").equals("unmet") ? "warning" : "note"));
+        .allMatch(it ->
+            Json.text(it, "severity")
+                .equals(Json.text(it, "state").equals("unmet") ? "warning" : "note"));
     String printed = cloud.type(CHECK).succeeded().out();
     assertThat(Printed.commands(printed, "setkeeper "))
         .anyMatch(it -> it.startsWith("setkeeper scale"))

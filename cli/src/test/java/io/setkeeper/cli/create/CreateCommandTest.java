@@ -120,17 +120,16 @@ class CreateCommandTest {
     assertThat(pod.allContainers())
         .hasSize(6)
         .map(Container::tree)
-        .allSatisfy(
-            it -> {
-              assertThat(Json.text(it, "resources", "requests", "cpu")).isNotEmpty();
-              assertThat(Json.text(it, "resources", "limits", "memory")).isNotEmpty();
-              assertThat(it.path("securityContext").toString())
-                  .contains(
-                      "\"runAsNonRoot\":true",
-                      "\"allowPrivilegeEscalation\":false",
-                      "ALL",
-                      "RuntimeDefault");
-            });
+        .allSatisfy(it -> {
+          assertThat(Json.text(it, "resources", "requests", "cpu")).isNotEmpty();
+          assertThat(Json.text(it, "resources", "limits", "memory")).isNotEmpty();
+          assertThat(it.path("securityContext").toString())
+              .contains(
+                  "\"runAsNonRoot\":true",
+                  "\"allowPrivilegeEscalation\":false",
+                  "ALL",
+                  "RuntimeDefault");
+        });
   }
 
   @Test
@@ -218,10 +217,9 @@ class CreateCommandTest {
     create("shop " + BACKUP).succeeded();
     List<String> credentials =
         objects(secrets()).stream()
-            .flatMap(
-                it ->
-                    Stream.of("password", "key", "tls.key", "tls-combined.pem")
-                        .flatMap(key -> it.findValuesAsString(key).stream()))
+            .flatMap(it ->
+                Stream.of("password", "key", "tls.key", "tls-combined.pem")
+                    .flatMap(key -> it.findValuesAsString(key).stream()))
             .toList();
 
     List<JsonNode> taken = inSandbox(directory);

@@ -45,7 +45,8 @@ class EachOptionIT {
       --mongodb-image=7.0.34 --monitoring-label=a=b --monitoring-namespace=metrics --namespace=other
       --oplog-retention=48h --oplog-size=3Gi --replicas=5 --restore-test-volume=77Gi --roles=read
       --routers=4 --set-parameter=notablescan=1 --shards=1 --sidecar-image=example.org/b/keeper:2
-      --spread=required --storage=33Gi --storage-class=fast --user=other""";
+      --spread=required --storage=33Gi --storage-class=fast --user=other\
+      """;
 
   @TempDir private Path directory = Path.of("");
   private int runs;

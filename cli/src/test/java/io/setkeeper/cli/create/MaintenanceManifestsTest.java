@@ -56,10 +56,9 @@ class MaintenanceManifestsTest {
 
   private boolean allows(String role, String verb, String resource, String name) {
     return Fields.objects(object("Role", role), "rules").stream()
-        .filter(
-            it ->
-                Fields.texts(it, "verbs").contains(verb)
-                    && Fields.texts(it, "resources").contains(resource))
+        .filter(it ->
+            Fields.texts(it, "verbs").contains(verb)
+                && Fields.texts(it, "resources").contains(resource))
         .map(it -> Fields.texts(it, "resourceNames"))
         .anyMatch(names -> names.isEmpty() || names.contains(name));
   }

@@ -90,11 +90,10 @@ class NeighboursTest {
         .contains("gVisor", "remove readOnly");
 
     assertThat(
-            checkAfter(
-                it ->
-                    it.findParents("mountPath").stream()
-                        .filter(mount -> mount.path("name").asString().equals("setkeeper-restart"))
-                        .forEach(mount -> mount.asObject().remove("readOnly"))))
+            checkAfter(it ->
+                it.findParents("mountPath").stream()
+                    .filter(mount -> mount.path("name").asString().equals("setkeeper-restart"))
+                    .forEach(mount -> mount.asObject().remove("readOnly"))))
         .doesNotContain("restart-probe");
   }
 

@@ -153,12 +153,11 @@ class SpreadOptionTest {
 
     assertThat(pods())
         .hasSize(4)
-        .allSatisfy(
-            (name, pod) -> {
-              assertThat(requiredKeys(name)).containsExactly(NODE);
-              assertThat(pod.findValuesAsString("app.kubernetes.io/instance"))
-                  .containsExactly(name, name);
-            });
+        .allSatisfy((name, pod) -> {
+          assertThat(requiredKeys(name)).containsExactly(NODE);
+          assertThat(pod.findValuesAsString("app.kubernetes.io/instance"))
+              .containsExactly(name, name);
+        });
     assertThat(all("CronJob")).singleElement().asString().doesNotContain("topologyKey");
   }
 

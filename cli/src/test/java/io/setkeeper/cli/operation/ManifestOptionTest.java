@@ -401,19 +401,19 @@ class ManifestOptionTest {
         Files.writeString(
             shop.directory.resolve("join.yaml"),
             """
-        # For the migration
-        apiVersion: networking.k8s.io/v1
-        kind: NetworkPolicy
-        metadata: {name: shop-join}
-        spec:
-          ingress: [{from: [{podSelector: {matchLabels: {app: old}}}]}]
-        ---
-        apiVersion: networking.k8s.io/v1
-        kind: NetworkPolicy
-        metadata: {name: shop-join-old, namespace: legacy}
-        spec:
-          ingress: [{from: [{podSelector: {matchLabels: {app.kubernetes.io/instance: shop}}}]}]
-        """);
+            # For the migration
+            apiVersion: networking.k8s.io/v1
+            kind: NetworkPolicy
+            metadata: {name: shop-join}
+            spec:
+              ingress: [{from: [{podSelector: {matchLabels: {app: old}}}]}]
+            ---
+            apiVersion: networking.k8s.io/v1
+            kind: NetworkPolicy
+            metadata: {name: shop-join-old, namespace: legacy}
+            spec:
+              ingress: [{from: [{podSelector: {matchLabels: {app.kubernetes.io/instance: shop}}}]}]
+            """);
     shop.change(
         "StatefulSet shop", it -> Json.with(it, "metadata", "annotations").put(seeds, "old"));
     assertThat(files(Aspect.JOIN).finish().getFirst()).startsWith("Nothing to change");

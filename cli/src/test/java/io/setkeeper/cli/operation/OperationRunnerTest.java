@@ -215,13 +215,12 @@ class OperationRunnerTest {
   void aSetThatLooksUnhealthyOnlyOnceIsNotRefused() throws InterruptedException {
     Iterator<Boolean> answers = List.of(false, true).iterator();
     Operation operation =
-        new Operation(
-            () -> {
-              if (!answers.next()) {
-                throw CommandException.notHealthy("no answer in time", "wait");
-              }
-              return new Scripted(plan, problems, false, List.of(DONE).iterator());
-            });
+        new Operation(() -> {
+          if (!answers.next()) {
+            throw CommandException.notHealthy("no answer in time", "wait");
+          }
+          return new Scripted(plan, problems, false, List.of(DONE).iterator());
+        });
 
     runner(Duration.ZERO).run(operation);
 

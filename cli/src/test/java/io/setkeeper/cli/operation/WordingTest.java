@@ -133,10 +133,9 @@ class WordingTest {
   void everyObstacleWithARemedyHasADiagnosticCode(Class<?> type) {
     assertThat(Stream.of(type.getEnumConstants()).map(StepReason.Code.class::cast))
         .filteredOn(it -> Wording.code(new StepReason(it, Map.of())).isEmpty())
-        .filteredOn(
-            it ->
-                !type.getSimpleName().matches("(Maintenance|Run)Reason")
-                    && it != OperationReason.NO_ACCESS)
+        .filteredOn(it ->
+            !type.getSimpleName().matches("(Maintenance|Run)Reason")
+                && it != OperationReason.NO_ACCESS)
         .as("Add NAME.code, with the label of an ObstacleCode")
         .noneMatch(it -> Wording.sentences(it).containsKey(it.name() + ".remedy"));
   }

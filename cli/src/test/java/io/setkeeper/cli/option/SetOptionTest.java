@@ -19,9 +19,9 @@ class SetOptionTest {
 
   private static String part(String name, String command) {
     return """
-   {"metadata": {"name": "%s", "namespace": "shop", "labels": {"setkeeper.io/cluster": "mongo"}},
-    "spec": {"template": {"spec": {"containers": [{"name": "a", "command": ["sh", "-c", "%s"]}]}}}}
-   """
+    {"metadata": {"name": "%s", "namespace": "shop", "labels": {"setkeeper.io/cluster": "mongo"}},
+     "spec": {"template": {"spec": {"containers": [{"name": "a", "command": ["sh", "-c", "%s"]}]}}}}
+    """
         .formatted(name, command);
   }
 

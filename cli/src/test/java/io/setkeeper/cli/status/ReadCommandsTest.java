@@ -145,14 +145,14 @@ class ReadCommandsTest {
   @Test
   void adviseReadsTheLogsOfAMemberThatIsDownAndSaysWhatIsMissing() {
     Instant now = Instant.now();
-    pods.replaceAll(
-        it ->
-            it.replace(
-                "\"Pending\"",
-                """
-                "Running", "containerStatuses": [{"name": "mongo", "restartCount": 1,
-                  "lastState": {"terminated": {"exitCode": 137, "finishedAt": "%s"}}}]"""
-                    .formatted(now.truncatedTo(ChronoUnit.SECONDS))));
+    pods.replaceAll(it ->
+        it.replace(
+            "\"Pending\"",
+            """
+            "Running", "containerStatuses": [{"name": "mongo", "restartCount": 1,
+              "lastState": {"terminated": {"exitCode": 137, "finishedAt": "%s"}}}]\
+            """
+                .formatted(now.truncatedTo(ChronoUnit.SECONDS))));
     String slow =
         """
         {"t":{"$date":"%tF"},"s":"I","c":"COMMAND","id":51803,"ctx":"conn1","msg":"Slow query","attr":\

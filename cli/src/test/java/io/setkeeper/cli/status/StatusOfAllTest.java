@@ -40,7 +40,8 @@ class StatusOfAllTest {
       """;
   private static final String BACKUP =
       """
-      , {"name": "backup", "env": [{"name": "SETKEEPER_BACKUP_OF", "value": "shop/db"}]}""";
+      , {"name": "backup", "env": [{"name": "SETKEEPER_BACKUP_OF", "value": "shop/db"}]}\
+      """;
 
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();

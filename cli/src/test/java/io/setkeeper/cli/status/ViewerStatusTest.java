@@ -84,9 +84,9 @@ class ViewerStatusTest {
     IntFunction<String> member =
         id ->
             """
-        {"id": %1$d, "host": "%2$s-%1$d.%2$s.shop.svc.cluster.local:27017", "votes": 1, "priority": 1,
-         "state": "%3$s", "healthy": true, "term": 4, "t": 1000, "i": 1}
-        """
+            {"id": %1$d, "host": "%2$s-%1$d.%2$s.shop.svc.cluster.local:27017", "votes": 1, "priority": 1,
+             "state": "%3$s", "healthy": true, "term": 4, "t": 1000, "i": 1}
+            """
                 .formatted(id, set, states.get(id));
     return Json.parse(
         """
@@ -111,10 +111,9 @@ class ViewerStatusTest {
   }
 
   private void publishReports() {
-    reports.forEach(
-        (pod, report) ->
-            Json.with(api.objects().get(PODS + pod), "metadata", "annotations")
-                .put(Annotations.MEMBER_REPORT, report.toString()));
+    reports.forEach((pod, report) ->
+        Json.with(api.objects().get(PODS + pod), "metadata", "annotations")
+            .put(Annotations.MEMBER_REPORT, report.toString()));
   }
 
   private String status(int exitCode, String arguments) {

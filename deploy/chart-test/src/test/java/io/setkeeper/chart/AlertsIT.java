@@ -47,11 +47,10 @@ class AlertsIT {
     String page = Files.readString(PAGE);
     assertThat(alerts())
         .isNotEmpty()
-        .allSatisfy(
-            name -> {
-              assertThat(tests).contains("alertname=\"" + name + "\"");
-              assertThat(page).contains("`" + name + "`");
-            });
+        .allSatisfy(name -> {
+          assertThat(tests).contains("alertname=\"" + name + "\"");
+          assertThat(page).contains("`" + name + "`");
+        });
   }
 
   @Test

@@ -150,11 +150,9 @@ final class Chart {
 
   private static List<List<String>> pairs(String... values) {
     return Arrays.stream(values)
-        .map(
-            value ->
-                List.of(
-                    value.substring(0, value.indexOf('=')),
-                    value.substring(value.indexOf('=') + 1)))
+        .map(value ->
+            List.of(
+                value.substring(0, value.indexOf('=')), value.substring(value.indexOf('=') + 1)))
         .toList();
   }
 }

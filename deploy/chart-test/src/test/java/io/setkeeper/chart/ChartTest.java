@@ -193,16 +193,15 @@ class ChartTest {
     JsonMapper known = JsonMapper.builder().annotationIntrospector(new KnownOnly()).build();
     KubernetesSerialization models = new KubernetesSerialization();
     Chart.render("mongo", "1.34.0", EVERYTHING)
-        .forEach(
-            (name, object) -> {
-              Object typed = models.unmarshal(object.toString());
-              JsonNode again = known.readTree(known.writeValueAsString(typed));
-              // The model adds fields to the PVCs that their position already implies.
-              again
-                  .at("/spec/volumeClaimTemplates")
-                  .forEach(pvc -> ((ObjectNode) pvc).remove(List.of("apiVersion", "kind")));
-              assertThat(again).as(name).isEqualTo(object);
-            });
+        .forEach((name, object) -> {
+          Object typed = models.unmarshal(object.toString());
+          JsonNode again = known.readTree(known.writeValueAsString(typed));
+          // The model adds fields to the PVCs that their position already implies.
+          again
+              .at("/spec/volumeClaimTemplates")
+              .forEach(pvc -> ((ObjectNode) pvc).remove(List.of("apiVersion", "kind")));
+          assertThat(again).as(name).isEqualTo(object);
+        });
   }
 
   @Test

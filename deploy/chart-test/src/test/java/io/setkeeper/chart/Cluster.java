@@ -109,12 +109,12 @@ final class Cluster implements AutoCloseable {
 
   String kubeconfig() {
     return """
-        apiVersion: v1
-        kind: Config
-        current-context: here
-        contexts: [{name: here, context: {cluster: here}}]
-        clusters: [{name: here, cluster: {server: "http://127.0.0.1:%d"}}]
-        """
+    apiVersion: v1
+    kind: Config
+    current-context: here
+    contexts: [{name: here, context: {cluster: here}}]
+    clusters: [{name: here, cluster: {server: "http://127.0.0.1:%d"}}]
+    """
         .formatted(api.port());
   }
 

@@ -85,12 +85,11 @@ class CreatedPodsTest {
   private static Map<String, JsonNode> maintenance(Map<String, ObjectNode> objects) {
     Map<String, JsonNode> found = new TreeMap<>(objects);
     found.keySet().removeIf(name -> !name.endsWith("-maintain"));
-    found.replaceAll(
-        (_, it) ->
-            Documents.parse(
-                it.toString()
-                    .replace("mongo-persistent-storage", "data")
-                    .replace("\"default\"", "\"shop\"")));
+    found.replaceAll((_, it) ->
+        Documents.parse(
+            it.toString()
+                .replace("mongo-persistent-storage", "data")
+                .replace("\"default\"", "\"shop\"")));
     return found;
   }
 

@@ -39,11 +39,10 @@ final class Documents {
     Map<String, ObjectNode> objects = new TreeMap<>();
     try (MappingIterator<ObjectNode> documents =
         YAML.readerFor(ObjectNode.class).readValues(text)) {
-      documents.forEachRemaining(
-          object ->
-              objects.put(
-                  object.path("kind").asString() + " " + object.at("/metadata/name").asString(),
-                  object));
+      documents.forEachRemaining(object ->
+          objects.put(
+              object.path("kind").asString() + " " + object.at("/metadata/name").asString(),
+              object));
     }
     return objects;
   }

@@ -42,15 +42,14 @@ class JoinTest {
 
   @Test
   void allValuesThatTheSourceWouldRejectAreListed() {
-    assertThatThrownBy(
-            () ->
-                Chart.render(
-                    "shop",
-                    "1.34.0",
-                    "join.seeds[0]=old:27017",
-                    "auth.generate=true",
-                    "tls.generate=true",
-                    "withoutCluster=generate"))
+    assertThatThrownBy(() ->
+            Chart.render(
+                "shop",
+                "1.34.0",
+                "join.seeds[0]=old:27017",
+                "auth.generate=true",
+                "tls.generate=true",
+                "withoutCluster=generate"))
         .hasMessageContainingAll("mongod.image", "generated key", "new CA", "--chart-values");
   }
 
@@ -75,15 +74,14 @@ class JoinTest {
 
   @Test
   void aShardedStandbyIsRefused() {
-    assertThatThrownBy(
-            () ->
-                Chart.render(
-                    "shop",
-                    "1.34.0",
-                    "join.seeds[0]=old:27017",
-                    "join.standby=true",
-                    "sharding.shards=2",
-                    "mongod.image=mongo:8.0"))
+    assertThatThrownBy(() ->
+            Chart.render(
+                "shop",
+                "1.34.0",
+                "join.seeds[0]=old:27017",
+                "join.standby=true",
+                "sharding.shards=2",
+                "mongod.image=mongo:8.0"))
         .hasMessageContaining("Sharded standbys are not supported");
   }
 }

@@ -37,11 +37,9 @@ class MetadataTest {
 
     assertThat(objects.values())
         .extracting(object -> object.path("metadata").toString())
-        .allSatisfy(
-            metadata ->
-                assertThat(metadata)
-                    .contains(
-                        "\"team\":\"shop\"", "\"owner\":\"ann\"", "\"namespace\":\"default\""));
+        .allSatisfy(metadata ->
+            assertThat(metadata)
+                .contains("\"team\":\"shop\"", "\"owner\":\"ann\"", "\"namespace\":\"default\""));
     assertThat(at(objects, "StatefulSet mongo", "/metadata/annotations/a")).contains("set");
     assertThat(at(objects, "Service mongo-primary", "/metadata/annotations/a")).contains("service");
     assertThat(at(objects, "ServiceAccount mongo-setkeeper", "/metadata/labels/a"))

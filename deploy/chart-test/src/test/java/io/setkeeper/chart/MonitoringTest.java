@@ -43,14 +43,13 @@ class MonitoringTest {
         render(
             "monitoring.metrics=true", "monitoring.alerts=true", "monitoring.labels.release=stack");
     assertThat(List.of("PodMonitor mongo", "PrometheusRule mongo"))
-        .allSatisfy(
-            name ->
-                assertThat(
-                        objects
-                            .getOrDefault(name, Documents.empty())
-                            .at("/metadata/labels/release")
-                            .asString())
-                    .isEqualTo("stack"));
+        .allSatisfy(name ->
+            assertThat(
+                    objects
+                        .getOrDefault(name, Documents.empty())
+                        .at("/metadata/labels/release")
+                        .asString())
+                .isEqualTo("stack"));
   }
 
   @Test

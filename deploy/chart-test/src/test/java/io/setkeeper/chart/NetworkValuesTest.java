@@ -48,11 +48,8 @@ class NetworkValuesTest {
   void bothServicesGetTheFamilies(String families, String policy) {
     assertThat(render(families.split(" ", -1)).values())
         .filteredOn(object -> object.path("kind").asString().equals("Service"))
-        .extracting(
-            it ->
-                it.at("/spec/ipFamilies/0").asString()
-                    + " "
-                    + it.at("/spec/ipFamilyPolicy").asString())
+        .extracting(it ->
+            it.at("/spec/ipFamilies/0").asString() + " " + it.at("/spec/ipFamilyPolicy").asString())
         .containsExactly("IPv6 " + policy, "IPv6 " + policy);
   }
 
@@ -65,11 +62,10 @@ class NetworkValuesTest {
     assertThat(release.objects().values())
         .filteredOn(it -> it.path("kind").asString().equals("Service"))
         .isNotEmpty()
-        .allSatisfy(
-            it ->
-                assertThat(it.at("/spec/ports").toString())
-                    .contains("27017")
-                    .doesNotContain("8427", "setkeeper"));
+        .allSatisfy(it ->
+            assertThat(it.at("/spec/ports").toString())
+                .contains("27017")
+                .doesNotContain("8427", "setkeeper"));
   }
 
   @Test
@@ -101,15 +97,14 @@ class NetworkValuesTest {
   private static List<String> openingSidecars(Release release) {
     return release.objects().keySet().stream()
         .filter(name -> name.startsWith("NetworkPolicy "))
-        .filter(
-            name ->
-                release
-                    .object(name)
-                    .at("/spec/ingress")
-                    .valueStream()
-                    .filter(rule -> rule.findValue("ipBlock") == null)
-                    .map(rule -> rule.findValuesAsString("port"))
-                    .anyMatch(ports -> ports.isEmpty() || ports.contains("8427")))
+        .filter(name ->
+            release
+                .object(name)
+                .at("/spec/ingress")
+                .valueStream()
+                .filter(rule -> rule.findValue("ipBlock") == null)
+                .map(rule -> rule.findValuesAsString("port"))
+                .anyMatch(ports -> ports.isEmpty() || ports.contains("8427")))
         .toList();
   }
 

@@ -69,10 +69,10 @@ final class BackupImage {
 
   private static String arguments(ImageOptions order) throws IOException {
     return """
-        %s%s
-        -classpath %s/*
-        %s
-        """
+    %s%s
+    -classpath %s/*
+    %s
+    """
         .formatted(
             Files.readString(order.flags().resolve(Program.BACKUP.label())),
             String.join("\n", Flags.IN_A_CONTAINER) + "\n" + BundledLibraries.FLAG,

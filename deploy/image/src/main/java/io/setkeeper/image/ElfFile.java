@@ -77,13 +77,12 @@ record ElfFile(String architecture, Optional<String> loader, List<String> librar
   private static List<Segment> segments(ByteBuffer bytes) {
     return IntStream.range(0, bytes.getShort(0x38))
         .map(index -> (int) bytes.getLong(0x20) + index * bytes.getShort(0x36))
-        .mapToObj(
-            at ->
-                new Segment(
-                    bytes.getInt(at),
-                    bytes.getLong(at + 8),
-                    bytes.getLong(at + 16),
-                    bytes.getLong(at + 32)))
+        .mapToObj(at ->
+            new Segment(
+                bytes.getInt(at),
+                bytes.getLong(at + 8),
+                bytes.getLong(at + 16),
+                bytes.getLong(at + 32)))
         .toList();
   }
 

@@ -89,11 +89,10 @@ record ForeignMachine(Path directory, String architecture, String javaVendor, St
         .map(place -> place + "/" + library)
         .filter(path -> Files.exists(file(path)))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new Unbuildable(
-                    "%s needs %s, and %s lacks it: put it into lib/%s there"
-                        .formatted(program.getFileName(), library, directory, triplet)));
+        .orElseThrow(() ->
+            new Unbuildable(
+                "%s needs %s, and %s lacks it: put it into lib/%s there"
+                    .formatted(program.getFileName(), library, directory, triplet)));
   }
 
   @Override

@@ -107,12 +107,11 @@ final class GlusterfsImage {
           .forEach(part -> needs.put(part.path("ref").asString(""), part.path("dependsOn")));
       Map<String, String> found = new LinkedHashMap<>();
       Deque<String> open = new ArrayDeque<>();
-      names.forEach(
-          (ref, name) -> {
-            if (name.equals(jar)) {
-              open.add(ref);
-            }
-          });
+      names.forEach((ref, name) -> {
+        if (name.equals(jar)) {
+          open.add(ref);
+        }
+      });
       while (!open.isEmpty()) {
         String ref = open.remove();
         String name = names.get(ref);

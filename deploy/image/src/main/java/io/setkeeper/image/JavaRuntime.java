@@ -57,11 +57,10 @@ public final class JavaRuntime {
   static String tool(String name, String... arguments) {
     ToolProvider tool =
         ToolProvider.findFirst(name)
-            .orElseThrow(
-                () ->
-                    new Unbuildable(
-                        "This JDK has no %s: %s. Use a full JDK 25, such as Temurin's"
-                            .formatted(name, System.getProperty("java.home"))));
+            .orElseThrow(() ->
+                new Unbuildable(
+                    "This JDK has no %s: %s. Use a full JDK 25, such as Temurin's"
+                        .formatted(name, System.getProperty("java.home"))));
     StringWriter said = new StringWriter();
     PrintWriter writer = new PrintWriter(said, true);
     int code = tool.run(writer, writer, arguments);

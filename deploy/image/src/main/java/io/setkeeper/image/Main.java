@@ -198,17 +198,16 @@ public final class Main {
       return known.stream()
           .filter(machine -> platform(machine).equals(platform))
           .findFirst()
-          .orElseThrow(
-              () ->
-                  new Unbuildable(
-                      platform.matches("linux/(amd64|arm64)")
-                          ? ("There is no JDK or C library for %s: download them with deploy/image/foreign,"
-                                  + " and name the directory in --foreign or -Dimage.foreign"
-                                  + " (docs/deploy/images.md#multi-architecture-images)")
-                              .formatted(platform)
-                          : ("'%s' is not a supported platform: use linux/amd64, linux/arm64 or"
-                                  + " both")
-                              .formatted(platform)));
+          .orElseThrow(() ->
+              new Unbuildable(
+                  platform.matches("linux/(amd64|arm64)")
+                      ? ("There is no JDK or C library for %s: download them with deploy/image/foreign,"
+                              + " and name the directory in --foreign or -Dimage.foreign"
+                              + " (docs/deploy/images.md#multi-architecture-images)")
+                          .formatted(platform)
+                      : ("'%s' is not a supported platform: use linux/amd64, linux/arm64 or"
+                              + " both")
+                          .formatted(platform)));
     }
   }
 }

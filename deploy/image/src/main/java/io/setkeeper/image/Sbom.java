@@ -72,9 +72,8 @@ final class Sbom {
     subject.put("description", root.program().description());
     order
         .base()
-        .ifPresent(
-            base ->
-                subject.putArray("properties").addObject().put("name", "base").put("value", base));
+        .ifPresent(base ->
+            subject.putArray("properties").addObject().put("name", "base").put("value", base));
     ((ObjectNode) bom.path("metadata")).set("component", subject);
   }
 

@@ -29,24 +29,23 @@ final class Usage {
     lines.add("  images:");
     pushed.forEach((program, image) -> lines.add(kustomization(program, image.name())));
     lines.add("");
-    pushed.forEach(
-        (program, image) ->
-            lines.add(
-                "The image %s is for %s."
-                    .formatted(program.label(), String.join(" and ", image.architectures()))));
+    pushed.forEach((program, image) ->
+        lines.add(
+            "The image %s is for %s."
+                .formatted(program.label(), String.join(" and ", image.architectures()))));
     if (backup.isEmpty()) {
       lines.add("The image backup was not pushed. For backups, install restic and push again.");
     }
     pushed.values().stream()
         .filter(image -> image.architectures().size() == 1)
         .findFirst()
-        .ifPresent(
-            image ->
-                lines.add(
-                    """
-                    If you have other nodes too, push with --platform linux/amd64,linux/arm64. Or give the pods,
-                    and the DaemonSet of GlusterFS, the nodeSelector kubernetes.io/arch: %s."""
-                        .formatted(image.architectures().getFirst())));
+        .ifPresent(image ->
+            lines.add(
+                """
+                If you have other nodes too, push with --platform linux/amd64,linux/arm64. Or give the pods,
+                and the DaemonSet of GlusterFS, the nodeSelector kubernetes.io/arch: %s.\
+                """
+                    .formatted(image.architectures().getFirst())));
     return String.join("\n", lines);
   }
 

@@ -24,10 +24,9 @@ class ImageOptionsTest {
 
   private static ImageOptions with(String... changed) {
     List<String> arguments = new ArrayList<>(GIVEN);
-    arguments.removeIf(
-        argument ->
-            List.of(changed).stream()
-                .anyMatch(other -> other.split("=", 2)[0].equals(argument.split("=", 2)[0])));
+    arguments.removeIf(argument ->
+        List.of(changed).stream()
+            .anyMatch(other -> other.split("=", 2)[0].equals(argument.split("=", 2)[0])));
     arguments.addAll(List.of(changed));
     return ImageOptions.of(arguments.toArray(String[]::new));
   }

@@ -87,20 +87,20 @@ final class DebianPackage {
   private static String description(ReleaseOptions order, Platform platform, Path release)
       throws IOException {
     return """
-        Package: setkeeper
-        Version: %s
-        Architecture: %s
-        Maintainer: Setkeeper
-        Installed-Size: %d
-        Depends: bash, %s
-        Recommends: libnss-wrapper
-        Section: database
-        Priority: optional
-        Homepage: %s
-        Description: MongoDB replica sets from Kubernetes manifests
-         Runs a replica set on this machine from the manifests that a cluster would
-         get, and checks, shows and scales those in a cluster.
-        """
+    Package: setkeeper
+    Version: %s
+    Architecture: %s
+    Maintainer: Setkeeper
+    Installed-Size: %d
+    Depends: bash, %s
+    Recommends: libnss-wrapper
+    Section: database
+    Priority: optional
+    Homepage: %s
+    Description: MongoDB replica sets from Kubernetes manifests
+     Runs a replica set on this machine from the manifests that a cluster would
+     get, and checks, shows and scales those in a cluster.
+    """
         .formatted(
             version(order),
             platform.arch(),

@@ -38,12 +38,8 @@ record ImageNames(String registry, String version) {
   private String renamed(String text) {
     return UNPUBLISHED
         .matcher(text)
-        .replaceAll(
-            image ->
-                Matcher.quoteReplacement(
-                    registry
-                        + "/"
-                        + image.group(1)
-                        + (image.group(2) == null ? "" : ":" + version)));
+        .replaceAll(image ->
+            Matcher.quoteReplacement(
+                registry + "/" + image.group(1) + (image.group(2) == null ? "" : ":" + version)));
   }
 }

@@ -28,10 +28,9 @@ public final class ArgoApplication {
     return Fields.optional(object, "metadata", "annotations", ID)
         .map(id -> id.replaceFirst(":.*$", ""))
         .or(() -> Fields.optional(object, "metadata", "labels", OWN_LABEL))
-        .or(
-            () ->
-                Fields.optional(object, "metadata", "labels", WellKnownKeys.APP_INSTANCE)
-                    .filter(_ -> isWrittenByArgo(object) || mayBeArgos(object)))
+        .or(() ->
+            Fields.optional(object, "metadata", "labels", WellKnownKeys.APP_INSTANCE)
+                .filter(_ -> isWrittenByArgo(object) || mayBeArgos(object)))
         // The marks of an application outside Argo CD's own namespace have NAMESPACE_NAME.
         .map(name -> name.replace('_', '/'));
   }

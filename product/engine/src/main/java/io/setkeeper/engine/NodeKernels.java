@@ -42,9 +42,8 @@ public record NodeKernels(List<String> versions) {
     try {
       return new NodeKernels(
           kube.list(Kind.NODE, "").stream()
-              .filter(
-                  node ->
-                      !Json.text(node, "status", "nodeInfo", "operatingSystem").equals("windows"))
+              .filter(node ->
+                  !Json.text(node, "status", "nodeInfo", "operatingSystem").equals("windows"))
               .map(NodeKernels::version)
               .toList());
     } catch (ApiException forbidden) {

@@ -67,11 +67,10 @@ public record OperationGuard(Kube kube, MongoSet set, List<MongoSet> changed) {
               .migration()
               .map(MigrationProgress::recorded)
               .filter(it -> it.progress().blocks(kind))
-              .map(
-                  it ->
-                      conflict == Conflict.UNTIL_FINISHED
-                          ? OperationReason.MIGRATING.with(command)
-                          : beforeTakeOver.apply(it.join())));
+              .map(it ->
+                  conflict == Conflict.UNTIL_FINISHED
+                      ? OperationReason.MIGRATING.with(command)
+                      : beforeTakeOver.apply(it.join())));
     }
     if (kind.conflictWith(OperationKind.IN_PLACE_RESTORE) != Conflict.NONE) {
       BlockedException.throwIfPresent(

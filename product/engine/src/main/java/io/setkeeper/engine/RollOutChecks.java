@@ -92,11 +92,10 @@ public final class RollOutChecks {
   public static List<StepReason> shellsWithout(
       Pattern needed, PodTemplate template, StepReason.Code code) {
     return template.allContainers().stream()
-        .flatMap(
-            container ->
-                ShellOfMongo.calls(container)
-                    .filter(call -> lacks(String.join(" ", call.command()), needed))
-                    .map(call -> code.with(call.name(), container.name())))
+        .flatMap(container ->
+            ShellOfMongo.calls(container)
+                .filter(call -> lacks(String.join(" ", call.command()), needed))
+                .map(call -> code.with(call.name(), container.name())))
         .toList();
   }
 

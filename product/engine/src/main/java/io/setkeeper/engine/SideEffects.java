@@ -89,12 +89,11 @@ public final class SideEffects {
     List<StepReason> notes = ofNewOplogs(set, pods, SideEffectReason.STREAMS_END.with());
     if (!set.isStandby()
         && set.status().standbyWarnings().stream()
-            .anyMatch(
-                it ->
-                    it.is(
-                        StatusCode.STANDBY_DEGRADED,
-                        StatusCode.STANDBY_DISCONNECTED,
-                        StatusCode.STANDBY_LAGGING))) {
+            .anyMatch(it ->
+                it.is(
+                    StatusCode.STANDBY_DEGRADED,
+                    StatusCode.STANDBY_DISCONNECTED,
+                    StatusCode.STANDBY_LAGGING))) {
       notes.add(SideEffectReason.STANDBY_BEHIND.with());
     }
     return notes;
@@ -135,13 +134,12 @@ public final class SideEffects {
     Optional<Long> declared = OplogAnnotations.of(statefulSet).spec().mebibytes();
     String setting = declared.isPresent() ? Annotations.OPLOG_SIZE : "mongod's --oplogSize";
     return declared
-        .or(
-            () ->
-                template
-                    .member()
-                    .flatMap(it -> it.value("--oplogSize"))
-                    .filter(it -> it.matches("\\d{1,10}"))
-                    .map(Long::valueOf))
+        .or(() ->
+            template
+                .member()
+                .flatMap(it -> it.value("--oplogSize"))
+                .filter(it -> it.matches("\\d{1,10}"))
+                .map(Long::valueOf))
         .map(mebibytes -> Quantity.of(mebibytes << 20))
         .filter(oplog -> oplog.bytes() > volume.bytes() / 2)
         .map(oplog -> SideEffectReason.OPLOG_TOO_LARGE.with(oplog, volume, setting))

@@ -161,10 +161,9 @@ public record ToleranceNotes(String name, Snapshot snapshot, boolean isSandbox) 
   private ReplicaSetConfig worstWithout(
       List<Integer> ordinals, StatefulSetView.Known set, Mongod.InSet in) {
     return ordinals.stream()
-        .map(
-            ordinal ->
-                DesiredMembers.config(snapshot, set.withoutVoteOf(ordinal), in)
-                    .changeAll(it -> is(it, ordinal) ? it.with(0, 0) : it))
+        .map(ordinal ->
+            DesiredMembers.config(snapshot, set.withoutVoteOf(ordinal), in)
+                .changeAll(it -> is(it, ordinal) ? it.with(0, 0) : it))
         .min(Comparator.comparingInt(this::failures).thenComparing(it -> points(it).isEmpty()))
         .orElseThrow();
   }
@@ -195,11 +194,8 @@ public record ToleranceNotes(String name, Snapshot snapshot, boolean isSandbox) 
     }
     List<String> unplaced =
         config.voters().stream()
-            .filter(
-                it ->
-                    MemberPods.of(snapshot, config, it)
-                        .flatMap(SinglePoint.Kind.NODE::of)
-                        .isEmpty())
+            .filter(it ->
+                MemberPods.of(snapshot, config, it).flatMap(SinglePoint.Kind.NODE::of).isEmpty())
             .map(this::name)
             .toList();
     if (!unplaced.isEmpty()) {
@@ -226,11 +222,10 @@ public record ToleranceNotes(String name, Snapshot snapshot, boolean isSandbox) 
   /** The voters of a config that are members already, and are not healthy or lose their pods. */
   private List<String> unavailable(ReplicaSetConfig config) {
     return newest().stream()
-        .flatMap(
-            in ->
-                config.voters().stream()
-                    .flatMap(it -> in.config().member(it.host()).stream())
-                    .filter(it -> !isAvailable(it, in)))
+        .flatMap(in ->
+            config.voters().stream()
+                .flatMap(it -> in.config().member(it.host()).stream())
+                .filter(it -> !isAvailable(it, in)))
         .map(this::name)
         .toList();
   }

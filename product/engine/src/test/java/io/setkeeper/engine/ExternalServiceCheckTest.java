@@ -16,8 +16,9 @@ class ExternalServiceCheckTest {
         .with(
             "list services",
             """
-        {"apiVersion": "v1", "kind": "ServiceList", "items": [{"metadata": {"name": "%s"},
-          "spec": {"type": "NodePort", "selector": {"statefulset.kubernetes.io/pod-name": "db-4"}}}]}"""
+            {"apiVersion": "v1", "kind": "ServiceList", "items": [{"metadata": {"name": "%s"},
+              "spec": {"type": "NodePort", "selector": {"statefulset.kubernetes.io/pod-name": "db-4"}}}]}\
+            """
                 .formatted(service));
     ExternalServiceCheck.requireNone(fixture.kube(), FakeSet.described("db", "rs0", 3));
   }

@@ -139,9 +139,9 @@ public final class FakeShardedCluster implements AutoCloseable {
         .has(
             "/api/v1/namespaces/shop/configmaps/" + name + "-setkeeper",
             """
-        {"metadata": {"name": "%s-setkeeper"},
-         "data": {"state": "initiated", "replicaSetId": "%s", "highestId": "0", "configsFrom": "1"}}
-        """
+            {"metadata": {"name": "%s-setkeeper"},
+             "data": {"state": "initiated", "replicaSetId": "%s", "highestId": "0", "configsFrom": "1"}}
+            """
                 .formatted(name, ID));
     fixture
         .objects()
@@ -214,10 +214,9 @@ public final class FakeShardedCluster implements AutoCloseable {
       case "version" -> List.of("{clusterId: ObjectId('%s')}".formatted(ID));
       case "shards" ->
           shards.stream()
-              .map(
-                  it ->
-                      "{_id: '%1$s', host: '%1$s/%1$s-0.%1$s.shop.svc.cluster.local:27017'}"
-                          .formatted(it))
+              .map(it ->
+                  "{_id: '%1$s', host: '%1$s/%1$s-0.%1$s.shop.svc.cluster.local:27017'}"
+                      .formatted(it))
               .toList();
       case "databases" ->
           databases.stream()

@@ -196,8 +196,8 @@ class OperationGuardTest {
           .has(
               "/api/v1/namespaces/shop/configmaps/db-setkeeper",
               """
-        {"data": {"state": "initiated", "replicaSetId": "65aa", "highestId": "3", "join": "%s", "joinVoters": "%s"}}
-        """
+              {"data": {"state": "initiated", "replicaSetId": "65aa", "highestId": "3", "join": "%s", "joinVoters": "%s"}}
+              """
                   .formatted(phase, voters));
     }
   }

@@ -121,10 +121,9 @@ class OperationTest {
     BlockedException refused = new BlockedException(OperationReason.NO_SIDECAR.with());
 
     try (Operation blocked =
-        new Operation(
-            () -> {
-              throw refused;
-            })) {
+        new Operation(() -> {
+          throw refused;
+        })) {
       assertThat(blocked.plan().blocked()).contains(refused.blocked());
       assertThat(blocked.step()).isEqualTo(refused.blocked());
       assertThat(blocked.advice()).isEmpty();

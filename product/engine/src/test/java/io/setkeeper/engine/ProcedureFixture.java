@@ -49,12 +49,11 @@ public final class ProcedureFixture implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    controller.admitting(
-        pod -> {
-          Json.with(pod, "metadata", "annotations")
-              .put(Annotations.CAPABILITIES, "drain-writes,shards");
-          return true;
-        });
+    controller.admitting(pod -> {
+      Json.with(pod, "metadata", "annotations")
+          .put(Annotations.CAPABILITIES, "drain-writes,shards");
+      return true;
+    });
   }
 
   public FakeApi api() {

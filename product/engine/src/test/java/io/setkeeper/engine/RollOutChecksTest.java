@@ -89,14 +89,16 @@ class RollOutChecksTest {
               Json.parse(
                   """
                   {"name": "backup", "command": ["java"], "envFrom": [{"secretRef": {"name": "all"}}],
-                   "env": [{"name": "SETKEEPER_BACKUP_OF", "value": "shop/db"}]}"""));
+                   "env": [{"name": "SETKEEPER_BACKUP_OF", "value": "shop/db"}]}\
+                  """));
       fixture
           .api()
           .with(
               "GET /api/v1/namespaces/shop/secrets/all",
               """
-          {"metadata": {"name": "all"}, "stringData": {"TZ": "Asia/Beijing", "username": "a", "password": "p",
-           "database": "shop", "roles": "read", "connectionOptions": "tls=false"}}""");
+              {"metadata": {"name": "all"}, "stringData": {"TZ": "Asia/Beijing", "username": "a", "password": "p",
+               "database": "shop", "roles": "read", "connectionOptions": "tls=false"}}\
+              """);
       Json.list(set.mongod(), "args").add("--tlsMode=requireTLS");
       VitalsReader status =
           new VitalsReader(

@@ -237,13 +237,12 @@ class ToleranceNotesTest {
   private ToleranceNotes notes() {
     List<PeerView> peers =
         IntStream.range(0, members.size())
-            .mapToObj(
-                it ->
-                    PeerView.of(
-                        it,
-                        it == 0 ? MemberState.PRIMARY : MemberState.SECONDARY,
-                        !down.contains(it),
-                        OpTime.NONE))
+            .mapToObj(it ->
+                PeerView.of(
+                    it,
+                    it == 0 ? MemberState.PRIMARY : MemberState.SECONDARY,
+                    !down.contains(it),
+                    OpTime.NONE))
             .toList();
     Snapshot snapshot =
         FakeSet.NO_MEMBERS

@@ -55,15 +55,14 @@ public final class Main {
     Thread work = Thread.currentThread();
     Runtime.getRuntime()
         .addShutdownHook(
-            new Thread(
-                () -> {
-                  work.interrupt();
-                  try {
-                    var _ = work.join(CLEAN_UP);
-                  } catch (InterruptedException _) {
-                    Thread.currentThread().interrupt();
-                  }
-                }));
+            new Thread(() -> {
+              work.interrupt();
+              try {
+                var _ = work.join(CLEAN_UP);
+              } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+              }
+            }));
   }
 
   private static void provision(Map<String, String> environment) throws InterruptedException {

@@ -81,11 +81,10 @@ public record HistoryObservation(
       Snapshot snapshot, Map<String, LaneState> states, Map<String, Instant> sidecars) {
     boolean hears = snapshot.ownMongod() instanceof Mongod.InSet own && own.seesMajority();
     return sidecars.entrySet().stream()
-        .filter(
-            it ->
-                hears
-                    && !it.getKey().equals(snapshot.self())
-                    && states.getOrDefault(it.getKey(), LaneState.AWAY) != LaneState.AWAY)
+        .filter(it ->
+            hears
+                && !it.getKey().equals(snapshot.self())
+                && states.getOrDefault(it.getKey(), LaneState.AWAY) != LaneState.AWAY)
         .map(Map.Entry::getValue)
         .min(Comparator.naturalOrder());
   }
@@ -103,11 +102,9 @@ public record HistoryObservation(
             .filter(pod -> pod.address().isPresent() && pod.placement().unreportedSince().isEmpty())
             .filter(pod -> states.get(pod.name()) != LaneState.PRIMARY)
             .sorted(
-                Comparator.comparing(
-                        (Pod pod) ->
-                            pod.terminating()
-                                || states.getOrDefault(pod.name(), LaneState.AWAY)
-                                    == LaneState.AWAY)
+                Comparator.comparing((Pod pod) ->
+                        pod.terminating()
+                            || states.getOrDefault(pod.name(), LaneState.AWAY) == LaneState.AWAY)
                     .thenComparingInt(pod -> -pod.ordinal()))
             .limit(states.get(History.SET) == LaneState.PRIMARY ? 1 : 2)
             .anyMatch(pod -> pod.name().equals(snapshot.self()));

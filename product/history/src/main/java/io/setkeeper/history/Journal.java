@@ -49,11 +49,10 @@ public record Journal(
         all.computeIfPresent(History.SET, (_, set) -> set.with(news.since(member), LaneState.AWAY));
       }
     }
-    all.replaceAll(
-        (member, lane) ->
-            lane.state() == LaneState.ABSENT && !news.sighting().states().containsKey(member)
-                ? lane
-                : lane.with(news.since(member), news.sighting().state(member)));
+    all.replaceAll((member, lane) ->
+        lane.state() == LaneState.ABSENT && !news.sighting().states().containsKey(member)
+            ? lane
+            : lane.with(news.since(member), news.sighting().state(member)));
     return new Journal(
         sighting.equals(HistoryObservation.NONE) ? Optional.of(news.at()) : since,
         news.sighting(),

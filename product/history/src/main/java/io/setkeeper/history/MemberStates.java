@@ -68,12 +68,10 @@ record MemberStates(
     Optional<Pod> pod =
         snapshot
             .pod(member.host())
-            .or(
-                () ->
-                    snapshot.pods().stream()
-                        .filter(
-                            it -> it.isAt(member.host()) || reportsAs(snapshot, own, it, member))
-                        .findFirst());
+            .or(() ->
+                snapshot.pods().stream()
+                    .filter(it -> it.isAt(member.host()) || reportsAs(snapshot, own, it, member))
+                    .findFirst());
     // A member in another namespace may have the name of one of these pods.
     boolean isSibling =
         first.startsWith(prefix)
@@ -110,20 +108,19 @@ record MemberStates(
     }
     return own.peer(member.id())
         .filter(PeerView::healthy)
-        .flatMap(
-            peer -> {
-              MemberState state =
-                  snapshot.otherMember(own, member).map(Mongod.InSet::state).orElse(peer.state());
-              if (state == MemberState.PRIMARY && own.state() == MemberState.PRIMARY) {
-                return Optional.of(formerPrimary(own, peer, name));
-              }
-              // Heartbeats have not noticed yet what an earlier pass has, and Kubernetes confirms.
-              boolean isStillUnavailable =
-                  before.get(name) == LaneState.AWAY
-                      && pod(name).filter(it -> !it.running()).isPresent()
-                      && roles.isPresent();
-              return Optional.of(isStillUnavailable ? LaneState.AWAY : LaneState.of(state));
-            });
+        .flatMap(peer -> {
+          MemberState state =
+              snapshot.otherMember(own, member).map(Mongod.InSet::state).orElse(peer.state());
+          if (state == MemberState.PRIMARY && own.state() == MemberState.PRIMARY) {
+            return Optional.of(formerPrimary(own, peer, name));
+          }
+          // Heartbeats have not noticed yet what an earlier pass has, and Kubernetes confirms.
+          boolean isStillUnavailable =
+              before.get(name) == LaneState.AWAY
+                  && pod(name).filter(it -> !it.running()).isPresent()
+                  && roles.isPresent();
+          return Optional.of(isStillUnavailable ? LaneState.AWAY : LaneState.of(state));
+        });
   }
 
   /** Until its next heartbeat, a new primary lists the former one as primary too. */
@@ -157,9 +154,8 @@ record MemberStates(
       states.put(name, name.equals(snapshot.self()) ? ownWithoutConfig() : labelled(name));
     }
     // A lane that is named by its host has no pod whose label could show its state.
-    states.replaceAll(
-        (name, state) ->
-            name.contains(":") && state != before.get(name) ? LaneState.UNKNOWN : state);
+    states.replaceAll((name, state) ->
+        name.contains(":") && state != before.get(name) ? LaneState.UNKNOWN : state);
     states.remove(History.SET);
     return states;
   }

@@ -86,23 +86,22 @@ public record Merge(Optional<History> history, Journal rest) {
 
     Map<String, Lane> lanes = new HashMap<>(stored.lanes());
     journal.lanes().keySet().forEach(member -> lanes.putIfAbsent(member, Lane.EMPTY));
-    lanes.replaceAll(
-        (member, known) -> {
-          Lane seen = journal.lanes().getOrDefault(member, Lane.EMPTY).retimed(clock);
-          if (known.state() == LaneState.ABSENT
-              && !journal.sighting().hasConfig()
-              && !stored.lanes().isEmpty()) {
-            return known;
-          }
-          boolean hasGap =
-              gapEnd.isPresent()
-                  && known.state() != LaneState.ABSENT
-                  && !hasStayedPrimary(member, journal, stored)
-                  && !(wasWatched(journal, stored) && seen.beginsAs(known.state()));
-          return (hasGap ? known.with(stored.until(), LaneState.UNKNOWN) : known)
-              .with(unwritten(seen, known, stored.until()))
-              .with(gapEnd.orElse(stored.until()), journal.sighting().state(member));
-        });
+    lanes.replaceAll((member, known) -> {
+      Lane seen = journal.lanes().getOrDefault(member, Lane.EMPTY).retimed(clock);
+      if (known.state() == LaneState.ABSENT
+          && !journal.sighting().hasConfig()
+          && !stored.lanes().isEmpty()) {
+        return known;
+      }
+      boolean hasGap =
+          gapEnd.isPresent()
+              && known.state() != LaneState.ABSENT
+              && !hasStayedPrimary(member, journal, stored)
+              && !(wasWatched(journal, stored) && seen.beginsAs(known.state()));
+      return (hasGap ? known.with(stored.until(), LaneState.UNKNOWN) : known)
+          .with(unwritten(seen, known, stored.until()))
+          .with(gapEnd.orElse(stored.until()), journal.sighting().state(member));
+    });
     return lanes;
   }
 
@@ -112,12 +111,11 @@ public record Merge(Optional<History> history, Journal rest) {
    */
   private static List<Lane.Change> unwritten(Lane seen, Lane known, Instant written) {
     return seen.since(written).changes().stream()
-        .filter(
-            it ->
-                it.at().isAfter(written)
-                    || (it.state() == LaneState.AWAY
-                        && it.at().isAfter(written.minus(News.NOTICE))
-                        && known.changes().stream().allMatch(old -> old.at().isBefore(it.at()))))
+        .filter(it ->
+            it.at().isAfter(written)
+                || (it.state() == LaneState.AWAY
+                    && it.at().isAfter(written.minus(News.NOTICE))
+                    && known.changes().stream().allMatch(old -> old.at().isBefore(it.at()))))
         .toList();
   }
 

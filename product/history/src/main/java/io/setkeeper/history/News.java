@@ -36,14 +36,10 @@ public record News(
     if (snapshot.ownMongod() instanceof Mongod.InSet in) {
       for (Member member : in.config().members()) {
         in.peer(member.id())
-            .filter(
-                peer ->
-                    MemberStates.isSilent(in, peer)
-                        && MemberStates.silence(peer).compareTo(NOTICE) < 0)
-            .ifPresent(
-                peer ->
-                    silent.put(
-                        MemberStates.name(snapshot, in, member), MemberStates.silence(peer)));
+            .filter(peer ->
+                MemberStates.isSilent(in, peer) && MemberStates.silence(peer).compareTo(NOTICE) < 0)
+            .ifPresent(peer ->
+                silent.put(MemberStates.name(snapshot, in, member), MemberStates.silence(peer)));
       }
     }
     return new News(at, sighting, silent, List.copyOf(common), List.copyOf(own));

@@ -29,11 +29,10 @@ public final class PassMarks {
   public static List<Mark> own(Optional<Reconciliation> before, Reconciliation pass, Instant at) {
     Reason reason = pass.decision().reason();
     if (before
-        .filter(
-            it ->
-                it.decision().getClass() == pass.decision().getClass()
-                    && it.decision().reason().what().equals(reason.what())
-                    && it.outcome().equals(pass.outcome()))
+        .filter(it ->
+            it.decision().getClass() == pass.decision().getClass()
+                && it.decision().reason().what().equals(reason.what())
+                && it.outcome().equals(pass.outcome()))
         .isPresent()) {
       return List.of();
     }
@@ -51,28 +50,26 @@ public final class PassMarks {
     String self = pass.snapshot().self();
     Optional<Mark> mark =
         pass.outcome()
-            .flatMap(
-                outcome ->
-                    switch (outcome) {
-                      case Outcome.Done _ ->
-                          Optional.of(
-                              Mark.of(at, kind, self, reason.what(), reason.why())
-                                  .warning(action instanceof Action.ForceReconfig));
-                      case Outcome.Stale _ -> Optional.empty();
-                      case Outcome.Refused(String why, _) ->
-                          Optional.of(
-                              Mark.of(at, kind, self, reason.what() + " (refused)", why)
-                                  .warning(true));
-                      case Outcome.Unknown _ ->
-                          Optional.of(
-                              Mark.of(
-                                      at,
-                                      kind,
-                                      self,
-                                      reason.what() + " (outcome not known)",
-                                      reason.why())
-                                  .warning(true));
-                    });
+            .flatMap(outcome ->
+                switch (outcome) {
+                  case Outcome.Done _ ->
+                      Optional.of(
+                          Mark.of(at, kind, self, reason.what(), reason.why())
+                              .warning(action instanceof Action.ForceReconfig));
+                  case Outcome.Stale _ -> Optional.empty();
+                  case Outcome.Refused(String why, _) ->
+                      Optional.of(
+                          Mark.of(at, kind, self, reason.what() + " (refused)", why).warning(true));
+                  case Outcome.Unknown _ ->
+                      Optional.of(
+                          Mark.of(
+                                  at,
+                                  kind,
+                                  self,
+                                  reason.what() + " (outcome not known)",
+                                  reason.why())
+                              .warning(true));
+                });
     return mark.stream().map(it -> it.named(self + at)).toList();
   }
 
@@ -109,15 +106,14 @@ public final class PassMarks {
         };
     return elected(own)
         .filter(_ -> isNews)
-        .map(
-            primary ->
-                Mark.of(
-                        at,
-                        Mark.Kind.ELECTION,
-                        MemberStates.name(snapshot, own, primary),
-                        "Elected primary",
-                        "term " + own.term())
-                    .named(own.config().replicaSetId().orElse("") + "/" + own.term()));
+        .map(primary ->
+            Mark.of(
+                    at,
+                    Mark.Kind.ELECTION,
+                    MemberStates.name(snapshot, own, primary),
+                    "Elected primary",
+                    "term " + own.term())
+                .named(own.config().replicaSetId().orElse("") + "/" + own.term()));
   }
 
   /** The primary of a mongod's term. Each new primary writes a config with its term. */
@@ -166,20 +162,19 @@ public final class PassMarks {
   public static List<Mark> nodes(List<NodeFailure> before, List<NodeFailure> failures, Instant at) {
     return failures.stream()
         .filter(it -> !before.contains(it))
-        .map(
-            it ->
-                Mark.of(
-                        at,
-                        Mark.Kind.NODE,
-                        it.pod(),
-                        switch (it.state()) {
-                          case SILENT -> "Node failed";
-                          case RUNNING -> "Node stopped reporting";
-                          case STRANDED -> "Volume is unreachable";
-                        },
-                        it.cause())
-                    .warning(true)
-                    .named(it.pod() + it.since() + it.state()))
+        .map(it ->
+            Mark.of(
+                    at,
+                    Mark.Kind.NODE,
+                    it.pod(),
+                    switch (it.state()) {
+                      case SILENT -> "Node failed";
+                      case RUNNING -> "Node stopped reporting";
+                      case STRANDED -> "Volume is unreachable";
+                    },
+                    it.cause())
+                .warning(true)
+                .named(it.pod() + it.since() + it.state()))
         .toList();
   }
 }

@@ -39,10 +39,9 @@ class HistoryTest {
   void frequentCopiesKeepTheirOwnTimes() {
     List<Mark> copies =
         IntStream.range(0, 9)
-            .mapToObj(
-                i ->
-                    Mark.of(START.plusSeconds(i * 60L), Mark.Kind.COPY, "", "Copied", "")
-                        .named("copy-" + i))
+            .mapToObj(i ->
+                Mark.of(START.plusSeconds(i * 60L), Mark.Kind.COPY, "", "Copied", "")
+                    .named("copy-" + i))
             .toList();
 
     assertThat(History.EMPTY.with(copies).marks()).isEqualTo(copies);

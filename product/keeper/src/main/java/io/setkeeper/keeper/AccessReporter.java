@@ -56,12 +56,11 @@ final class AccessReporter implements ControlLoop.Listener, ClusterPass.Listener
     Map<Failure, String> failures = new HashMap<>();
     step.snapshot()
         .mongods()
-        .forEach(
-            (pod, answer) -> {
-              if (answer instanceof Mongod.Unknown(String why, _, AccessFailure access)) {
-                access.kind().ifPresent(kind -> failures.put(new Failure(pod, kind), why));
-              }
-            });
+        .forEach((pod, answer) -> {
+          if (answer instanceof Mongod.Unknown(String why, _, AccessFailure access)) {
+            access.kind().ifPresent(kind -> failures.put(new Failure(pod, kind), why));
+          }
+        });
     // AuthFailureReporter reports this one.
     failures.remove(new Failure(step.snapshot().self(), AccessFailure.Kind.AUTHENTICATION));
     see(failures);
@@ -82,13 +81,12 @@ final class AccessReporter implements ControlLoop.Listener, ClusterPass.Listener
     Instant now = clock.instant();
     since.keySet().retainAll(failures.keySet());
     reported.retainAll(failures.keySet());
-    failures.forEach(
-        (failure, why) -> {
-          if (!now.isBefore(since.computeIfAbsent(failure, _ -> now).plus(GRACE))
-              && reported.add(failure)) {
-            report(failure, why);
-          }
-        });
+    failures.forEach((failure, why) -> {
+      if (!now.isBefore(since.computeIfAbsent(failure, _ -> now).plus(GRACE))
+          && reported.add(failure)) {
+        report(failure, why);
+      }
+    });
   }
 
   private void report(Failure failure, String why) {

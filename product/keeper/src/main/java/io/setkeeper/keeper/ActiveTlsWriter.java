@@ -138,13 +138,12 @@ final class ActiveTlsWriter {
     Instant now = clock.instant();
     if (obstacle.isEmpty() || now.isAfter(nextWarning)) {
       nextWarning = now.plus(PATIENCE);
-      obstacle.ifPresent(
-          why ->
-              report(
-                  true,
-                  "certificate-not-activated",
-                  "Secret %s can't follow Secret %s, because %s"
-                      .formatted(secret.name(), secret.issued(), why)));
+      obstacle.ifPresent(why ->
+          report(
+              true,
+              "certificate-not-activated",
+              "Secret %s can't follow Secret %s, because %s"
+                  .formatted(secret.name(), secret.issued(), why)));
     }
   }
 
@@ -181,10 +180,8 @@ final class ActiveTlsWriter {
   private ObjectNode read(String name) throws IOException {
     return secrets
         .get(name)
-        .orElseThrow(
-            () ->
-                new IOException(
-                    "Secret %s does not exist. Apply the manifests again".formatted(name)));
+        .orElseThrow(() ->
+            new IOException("Secret %s does not exist. Apply the manifests again".formatted(name)));
   }
 
   private static TlsFiles files(JsonNode secret) {
@@ -196,9 +193,8 @@ final class ActiveTlsWriter {
   private Map<String, Boolean> probe(JsonNode set, TlsFiles peer) {
     Map<String, Boolean> answers = new HashMap<>();
     pods.addresses(set)
-        .forEach(
-            (pod, address) ->
-                answers.put(pod, address.filter(it -> TrustProbe.connects(it, peer)).isPresent()));
+        .forEach((pod, address) ->
+            answers.put(pod, address.filter(it -> TrustProbe.connects(it, peer)).isPresent()));
     return answers;
   }
 

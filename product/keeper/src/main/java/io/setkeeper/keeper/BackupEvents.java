@@ -89,35 +89,31 @@ final class BackupEvents implements ControlLoop.Listener {
     Optional<BackupReport> report = latest.get();
     Instant now = clock.instant();
     begun = report.isPresent() ? begun.or(() -> Optional.of(now)) : Optional.empty();
-    report.ifPresent(
-        it -> {
-          before.ifPresent(
-              old -> {
-                reportRestoreTest(old, it);
-                reportGap(old, it);
-              });
-          warn("backup-proof-missing", unverified(it, now), now);
-          warn("backup-proof-failed", it.restoreTest().flatMap(BackupEvents::failure), now);
-          warn("backup-snapshot-failed", withoutSnapshot(it), now);
-          warn("backup-maintenance-failed", maintenance(it), now);
-          warn(
-              "backup-damaged",
-              it.integrity()
-                  .flatMap(Integrity::damage)
-                  .map(damage -> "The backup repository is damaged: " + damage.text()),
-              now);
-          warn(
-              "backup-lost",
-              it.loss()
-                  .map(
-                      loss ->
-                          "Backup loss: %s. setkeeper status shows what to do"
-                              .formatted(loss.text(it))),
-              now);
-          reportLock(it, now);
-          warn("backup-missing", missing(it, now), now);
-          warn("backup-archive-stopped", stopped(it, now), now);
-        });
+    report.ifPresent(it -> {
+      before.ifPresent(old -> {
+        reportRestoreTest(old, it);
+        reportGap(old, it);
+      });
+      warn("backup-proof-missing", unverified(it, now), now);
+      warn("backup-proof-failed", it.restoreTest().flatMap(BackupEvents::failure), now);
+      warn("backup-snapshot-failed", withoutSnapshot(it), now);
+      warn("backup-maintenance-failed", maintenance(it), now);
+      warn(
+          "backup-damaged",
+          it.integrity()
+              .flatMap(Integrity::damage)
+              .map(damage -> "The backup repository is damaged: " + damage.text()),
+          now);
+      warn(
+          "backup-lost",
+          it.loss()
+              .map(loss ->
+                  "Backup loss: %s. setkeeper status shows what to do".formatted(loss.text(it))),
+          now);
+      reportLock(it, now);
+      warn("backup-missing", missing(it, now), now);
+      warn("backup-archive-stopped", stopped(it, now), now);
+    });
     before = report;
   }
 
@@ -125,27 +121,23 @@ final class BackupEvents implements ControlLoop.Listener {
     Optional<Instant> known = old.restoreTest().map(RestoreTestResult::ended);
     report
         .restoreTest()
-        .filter(
-            restoreTest ->
-                restoreTest.fault().isEmpty()
-                    && known.filter(at -> !restoreTest.ended().isAfter(at)).isEmpty())
-        .ifPresent(
-            restoreTest -> {
-              String text =
-                  ("The backups can be restored%s: the restore test took %d s, and found"
-                          + " identical data")
-                      .formatted(
-                          report
-                              .window()
-                              .map(
-                                  window ->
-                                      " to any point in time since "
-                                          + Instant.ofEpochSecond(window.from()))
-                              .orElse(""),
-                          restoreTest.took().toSeconds());
-              log.info("{}", text);
-              write.accept(new EventRecorder.Note(false, "backup-proved", text));
-            });
+        .filter(restoreTest ->
+            restoreTest.fault().isEmpty()
+                && known.filter(at -> !restoreTest.ended().isAfter(at)).isEmpty())
+        .ifPresent(restoreTest -> {
+          String text =
+              ("The backups can be restored%s: the restore test took %d s, and found"
+                      + " identical data")
+                  .formatted(
+                      report
+                          .window()
+                          .map(window ->
+                              " to any point in time since " + Instant.ofEpochSecond(window.from()))
+                          .orElse(""),
+                      restoreTest.took().toSeconds());
+          log.info("{}", text);
+          write.accept(new EventRecorder.Note(false, "backup-proved", text));
+        });
   }
 
   /** After a gap, the last window is another one. If old backups go, it only begins later. */
@@ -169,23 +161,21 @@ final class BackupEvents implements ControlLoop.Listener {
     Optional<BaseBackupProgress.Lock> held =
         report.progress().lock().filter(lock -> lock.holds(now));
     held.filter(lock -> now.isAfter(lock.from().plus(LONG_LOCK)) && lock.from().isAfter(lockSaid))
-        .ifPresent(
-            lock -> {
-              lockSaid = lock.from();
-              String text =
-                  ("A backup has locked %s since %s. Until it has caught up, its pod is not ready,"
-                          + " and drains, rollouts and index builds wait for it")
-                      .formatted(lock.pod(), lock.from());
-              log.info("{}", text);
-              write.accept(new EventRecorder.Note(false, "backup-locks-member", text));
-            });
+        .ifPresent(lock -> {
+          lockSaid = lock.from();
+          String text =
+              ("A backup has locked %s since %s. Until it has caught up, its pod is not ready,"
+                      + " and drains, rollouts and index builds wait for it")
+                  .formatted(lock.pod(), lock.from());
+          log.info("{}", text);
+          write.accept(new EventRecorder.Note(false, "backup-locks-member", text));
+        });
     warn(
         "backup-holds-index-build",
         held.filter(lock -> !lock.builds().isEmpty() && now.isAfter(lock.from().plus(LONG_LOCK)))
-            .map(
-                lock ->
-                    "The index build on %s waits for %s, which a backup has locked"
-                        .formatted(lock.builds(), lock.pod())),
+            .map(lock ->
+                "The index build on %s waits for %s, which a backup has locked"
+                    .formatted(lock.builds(), lock.pod())),
         now);
   }
 
@@ -233,10 +223,9 @@ final class BackupEvents implements ControlLoop.Listener {
         .window()
         .map(window -> Instant.ofEpochSecond(window.to()))
         .filter(to -> now.isAfter(to.plus(ARCHIVE_STOPPED)))
-        .map(
-            to ->
-                "The oplog has not been archived since %s, so nothing later can be restored%s"
-                    .formatted(to, report.trouble().isEmpty() ? "" : ": " + report.trouble()));
+        .map(to ->
+            "The oplog has not been archived since %s, so nothing later can be restored%s"
+                .formatted(to, report.trouble().isEmpty() ? "" : ": " + report.trouble()));
   }
 
   private void warn(String rule, Optional<String> text, Instant now) {

@@ -190,13 +190,12 @@ record ControllerWiring(
 
   private EventRecorder setEvents() {
     Events events = new Events(client, set.scope().namespace(), settings.pod(), clock);
-    return new EventRecorder(
-        note ->
-            events.onStatefulSet(
-                set.scope().statefulSet(),
-                note.warning() ? Events.Type.WARNING : Events.Type.NORMAL,
-                note.rule(),
-                note.text()));
+    return new EventRecorder(note ->
+        events.onStatefulSet(
+            set.scope().statefulSet(),
+            note.warning() ? Events.Type.WARNING : Events.Type.NORMAL,
+            note.rule(),
+            note.text()));
   }
 
   private StallMonitor stallMonitor(Mongods mongods, Mongods sampled) {

@@ -64,11 +64,10 @@ final class ForeignMemberRequests implements Endpoints.Receiver, ControlLoop.Lis
   /** The members of the other site; none if there is no standby, or mongod does not answer. */
   private List<HostPort> otherSite() {
     return latest
-        .flatMap(
-            it ->
-                it.ownMongod() instanceof Mongod.InSet own
-                    ? Sites.of(it, own.config())
-                    : Optional.empty())
+        .flatMap(it ->
+            it.ownMongod() instanceof Mongod.InSet own
+                ? Sites.of(it, own.config())
+                : Optional.empty())
         .stream()
         .flatMap(it -> it.other().stream())
         .filter(it -> !it.arbiterOnly())
@@ -83,9 +82,8 @@ final class ForeignMemberRequests implements Endpoints.Receiver, ControlLoop.Lis
         .filter(_ -> !hosts.isEmpty())
         .map(it -> ParallelProbes.ask(hosts, host -> host, host -> it.isMetBy(host, access)))
         .map(met -> hosts.stream().filter(it -> !met.getOrDefault(it, false)).map(it -> " " + it))
-        .map(
-            unmet ->
-                EndpointResponse.ok(PeerRequirement.UNMET + unmet.collect(Collectors.joining())))
+        .map(unmet ->
+            EndpointResponse.ok(PeerRequirement.UNMET + unmet.collect(Collectors.joining())))
         .orElseGet(() -> EndpointResponse.refused("the requirement or the other site is unknown"));
   }
 

@@ -40,12 +40,11 @@ final class ServedCertificate {
   /** The certificate as of now; empty if mongod does not answer. */
   Optional<CertificateView> readAgain(Instant now) {
     Optional<CertificateView> answer = read.get();
-    answer.ifPresent(
-        certificate -> {
-          latest = answer;
-          nextReading = now.plus(INTERVAL);
-          showExpiry.accept(certificate);
-        });
+    answer.ifPresent(certificate -> {
+      latest = answer;
+      nextReading = now.plus(INTERVAL);
+      showExpiry.accept(certificate);
+    });
     return answer;
   }
 }

@@ -66,11 +66,8 @@ final class SidecarReportAccess implements MemberReporter.Access {
         served
             .filter(it -> it.mongodSince().equals(mongodSince))
             .filter(it -> tls.certificate().filter(file -> isIn(file, it.chain())).isPresent())
-            .or(
-                () ->
-                    mongods
-                        .servedChain(settings.ownMongod())
-                        .map(it -> new Served(mongodSince, it)));
+            .or(() ->
+                mongods.servedChain(settings.ownMongod()).map(it -> new Served(mongodSince, it)));
     served = now;
     return now.map(Served::chain);
   }

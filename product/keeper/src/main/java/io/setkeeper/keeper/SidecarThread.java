@@ -82,10 +82,9 @@ public final class SidecarThread {
     Thread.ofPlatform()
         .daemon()
         .name(name)
-        .start(
-            () -> {
-              log.useOnThisThread();
-              work.run();
-            });
+        .start(() -> {
+          log.useOnThisThread();
+          work.run();
+        });
   }
 }

@@ -126,13 +126,12 @@ class CertificateRenewalTest {
     assertThat(attempts).isBetween(60, 80);
     assertThat(events)
         .singleElement()
-        .satisfies(
-            event -> {
-              assertThat(event.rule()).isEqualTo("certificate-not-loaded");
-              assertThat(event.text())
-                  .contains(
-                      "(140 InvalidSSLConfiguration", "restart the pods: kubectl rollout restart");
-            });
+        .satisfies(event -> {
+          assertThat(event.rule()).isEqualTo("certificate-not-loaded");
+          assertThat(event.text())
+              .contains(
+                  "(140 InvalidSSLConfiguration", "restart the pods: kubectl rollout restart");
+        });
   }
 
   @Test
@@ -166,10 +165,9 @@ class CertificateRenewalTest {
     looksFor(Duration.ofDays(3));
     assertThat(events)
         .hasSize(3)
-        .allSatisfy(
-            event ->
-                assertThat(event.text())
-                    .contains("valid until 2026-12-03T07:00:00Z", "still has the same one"));
+        .allSatisfy(event ->
+            assertThat(event.text())
+                .contains("valid until 2026-12-03T07:00:00Z", "still has the same one"));
   }
 
   @Test

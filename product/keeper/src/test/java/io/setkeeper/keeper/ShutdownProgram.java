@@ -16,14 +16,13 @@ final class ShutdownProgram {
     Shutdown shutdown = Shutdown.install();
     CountDownLatch asked = new CountDownLatch(1);
     boolean outlives = arguments.length == 1;
-    shutdown.onRequest(
-        () -> {
-          if (outlives) {
-            shutdown.stay(Duration.ofMinutes(1));
-            System.out.println("stays");
-          }
-          asked.countDown();
-        });
+    shutdown.onRequest(() -> {
+      if (outlives) {
+        shutdown.stay(Duration.ofMinutes(1));
+        System.out.println("stays");
+      }
+      asked.countDown();
+    });
     System.out.println("runs");
     asked.await();
     if (outlives && System.in.read() >= 0) {

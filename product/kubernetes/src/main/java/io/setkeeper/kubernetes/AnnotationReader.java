@@ -330,10 +330,9 @@ public final class AnnotationReader {
     Optional<String> text = text(Annotations.STALL_TIMEOUT);
     Optional<Duration> timeout =
         text.flatMap(Durations::parse)
-            .filter(
-                it ->
-                    it.compareTo(StallTimeout.SHORTEST) >= 0
-                        && it.compareTo(StallTimeout.LONGEST) <= 0);
+            .filter(it ->
+                it.compareTo(StallTimeout.SHORTEST) >= 0
+                    && it.compareTo(StallTimeout.LONGEST) <= 0);
     if (text.isEmpty() || timeout.isPresent()) {
       return new StallTimeout(timeout, true);
     }
@@ -354,14 +353,12 @@ public final class AnnotationReader {
     annotations.keySet().stream()
         .filter(key -> key.startsWith(Annotations.PREFIX))
         .filter(key -> !KNOWN.contains(key) && !key.startsWith(Annotations.MEMBER))
-        .forEach(
-            key ->
-                fault(
-                    key,
-                    "Setkeeper has no annotation with this name; it has %s and %sN"
-                        .formatted(
-                            String.join(", ", KNOWN.stream().sorted().toList()),
-                            Annotations.MEMBER)));
+        .forEach(key ->
+            fault(
+                key,
+                "Setkeeper has no annotation with this name; it has %s and %sN"
+                    .formatted(
+                        String.join(", ", KNOWN.stream().sorted().toList()), Annotations.MEMBER)));
   }
 
   private Optional<String> text(String annotation) {

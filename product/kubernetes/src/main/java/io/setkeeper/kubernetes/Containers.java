@@ -45,12 +45,11 @@ final class Containers {
         template
             .member()
             .map(member -> Set.of(member.container().name()))
-            .orElseGet(
-                () ->
-                    template.containers().stream()
-                        .filter(container -> !container.isKnownSidecar() && !container.isBackup())
-                        .map(Container::name)
-                        .collect(Collectors.toUnmodifiableSet()));
+            .orElseGet(() ->
+                template.containers().stream()
+                    .filter(container -> !container.isKnownSidecar() && !container.isBackup())
+                    .map(Container::name)
+                    .collect(Collectors.toUnmodifiableSet()));
     return pod.containerStatuses().stream()
         .filter(status -> mongods.contains(Json.text(status, "name")))
         .anyMatch(status -> status.path("state").has("running"));
@@ -68,16 +67,11 @@ final class Containers {
       PodObject pod, Container container, JsonNode status) {
     boolean losesData = HiddenVolume.in(pod.tree(), ConfigMaps.NONE).isPresent();
     return Fields.optional(status, "imageID")
-        .flatMap(
-            image ->
-                Fields.optional(status, "state", "running", "startedAt")
-                    .map(
-                        since ->
-                            new MongodContainer(
-                                image,
-                                Instant.parse(since),
-                                RestartProbe.isIn(container),
-                                losesData)));
+        .flatMap(image ->
+            Fields.optional(status, "state", "running", "startedAt")
+                .map(since ->
+                    new MongodContainer(
+                        image, Instant.parse(since), RestartProbe.isIn(container), losesData)));
   }
 
   static Pod.Seed seed(PodObject pod) {
@@ -105,10 +99,9 @@ final class Containers {
    */
   static List<String> sidecars(PodObject pod) {
     return pod.template(ConfigMaps.NONE).allContainers().stream()
-        .filter(
-            container ->
-                container.list().equals("containers")
-                    || container.tree().path("restartPolicy").asString("").equals("Always"))
+        .filter(container ->
+            container.list().equals("containers")
+                || container.tree().path("restartPolicy").asString("").equals("Always"))
         .filter(Container::isKnownSidecar)
         .map(container -> "%s (%s)".formatted(container.name(), container.image()))
         .toList();

@@ -50,10 +50,8 @@ public final class HistoryStore {
       ObjectNode lease =
           answer
               .object()
-              .orElseGet(
-                  () ->
-                      Meta.create(
-                          Kind.LEASE.apiVersion(), Kind.LEASE.kind(), api.namespace(), name));
+              .orElseGet(() ->
+                  Meta.create(Kind.LEASE.apiVersion(), Kind.LEASE.kind(), api.namespace(), name));
       StoredHistory stored = HistoryAnnotation.read(Meta.annotation(lease, Annotations.HISTORY));
       if (stored instanceof StoredHistory.Newer(int format)) {
         return new Outcome.Refused(

@@ -43,12 +43,11 @@ final class Informer implements AutoCloseable {
     this.informer =
         unstarted
             .itemStore(store)
-            .exceptionHandler(
-                (started, e) -> {
-                  trouble = Optional.of(words(kind, namespace, e));
-                  onChange.run();
-                  return true;
-                })
+            .exceptionHandler((started, e) -> {
+              trouble = Optional.of(words(kind, namespace, e));
+              onChange.run();
+              return true;
+            })
             .addEventHandler(
                 handler(
                     kind,

@@ -54,10 +54,9 @@ final class Leases {
     ObjectNode lease =
         Meta.create(
             Kind.LEASE.apiVersion(), Kind.LEASE.kind(), scope.namespace(), scope.recordName());
-    before.ifPresent(
-        it ->
-            Json.with(lease, "metadata")
-                .put("resourceVersion", Json.text(it, "metadata", "resourceVersion")));
+    before.ifPresent(it ->
+        Json.with(lease, "metadata")
+            .put("resourceVersion", Json.text(it, "metadata", "resourceVersion")));
     for (String key : List.of(Annotations.HISTORY, Annotations.BACKUP_CHECKPOINT)) {
       before
           .flatMap(it -> Fields.optional(it, "metadata", "annotations", key))
@@ -87,13 +86,9 @@ final class Leases {
     NamespacedApi api = new NamespacedApi(client, scope.namespace());
     Optional<ObjectNode> found = api.get(Kind.LEASE, scope.recordName());
     ObjectNode lease =
-        found.orElseGet(
-            () ->
-                Meta.create(
-                    Kind.LEASE.apiVersion(),
-                    Kind.LEASE.kind(),
-                    scope.namespace(),
-                    scope.recordName()));
+        found.orElseGet(() ->
+            Meta.create(
+                Kind.LEASE.apiVersion(), Kind.LEASE.kind(), scope.namespace(), scope.recordName()));
     if (isOutdated.test(Meta.annotation(lease, key))) {
       Json.with(lease, "spec");
       Json.with(lease, "metadata", "annotations").put(key, text);

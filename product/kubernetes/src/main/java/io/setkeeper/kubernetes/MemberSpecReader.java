@@ -175,14 +175,13 @@ final class MemberSpecReader {
     if (value.isObject()) {
       value
           .properties()
-          .forEach(
-              tag -> {
-                if (tag.getValue().isString()) {
-                  tags.put(tag.getKey(), tag.getValue().stringValue());
-                } else {
-                  wrong(tag.getValue(), TAGS + "." + tag.getKey(), "a string in quotes");
-                }
-              });
+          .forEach(tag -> {
+            if (tag.getValue().isString()) {
+              tags.put(tag.getKey(), tag.getValue().stringValue());
+            } else {
+              wrong(tag.getValue(), TAGS + "." + tag.getKey(), "a string in quotes");
+            }
+          });
     } else {
       wrong(value, TAGS, "an object of strings, such as {\"use\": \"reports\"}");
     }

@@ -91,11 +91,10 @@ public final class OwnPod {
   /** The condition on a pod. It is out of date while the sidecar that would remove it is down. */
   public static Optional<MemberCondition> condition(PodObject pod) {
     return MemberCondition.parse(Meta.annotation(pod.tree(), Annotations.CONDITION))
-        .filter(
-            _ ->
-                pod.template(ConfigMaps.NONE).sidecars().stream()
-                    .flatMap(it -> pod.status(it.name()).stream())
-                    .allMatch(it -> it.path("state").has("running")));
+        .filter(_ ->
+            pod.template(ConfigMaps.NONE).sidecars().stream()
+                .flatMap(it -> pod.status(it.name()).stream())
+                .allMatch(it -> it.path("state").has("running")));
   }
 
   /** The set's latest failovers because of a disk, as this pod has them. */

@@ -56,12 +56,11 @@ public sealed interface OwnerResolver {
       return new NamespacedApi(client, namespace)
           .get(Kind.POD, pod)
           .map(object -> of(new PodObject(object), pod, podLabels))
-          .orElseGet(
-              () ->
-                  new None(
-                      "there is no pod %s in namespace %s: HOSTNAME must be the pod's own name, as"
-                              .formatted(pod, namespace)
-                          + " Kubernetes sets it (without hostNetwork)"));
+          .orElseGet(() ->
+              new None(
+                  "there is no pod %s in namespace %s: HOSTNAME must be the pod's own name, as"
+                          .formatted(pod, namespace)
+                      + " Kubernetes sets it (without hostNetwork)"));
     } catch (ApiException e) {
       return new NotYet(e.getMessage());
     }

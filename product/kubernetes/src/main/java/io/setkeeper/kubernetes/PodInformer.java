@@ -29,15 +29,14 @@ public final class PodInformer implements AutoCloseable {
   public static Optional<PodInformer> open(
       KubernetesClient client, String namespace, String statefulSet, Runnable onChange) {
     return SetScopes.read(client, namespace, statefulSet)
-        .map(
-            object -> {
-              NamespacedApi api = new NamespacedApi(client, namespace);
-              Selection selection = Selection.pods(statefulSet, object.selector());
-              Informer pods =
-                  new Informer(Kind.POD, api, api.informer(selection), System::nanoTime, onChange);
-              pods.start();
-              return new PodInformer(SetScopes.scope(object, namespace), pods);
-            });
+        .map(object -> {
+          NamespacedApi api = new NamespacedApi(client, namespace);
+          Selection selection = Selection.pods(statefulSet, object.selector());
+          Informer pods =
+              new Informer(Kind.POD, api, api.informer(selection), System::nanoTime, onChange);
+          pods.start();
+          return new PodInformer(SetScopes.scope(object, namespace), pods);
+        });
   }
 
   /** The pods; empty until the first list has arrived. */

@@ -74,9 +74,8 @@ public final class SecretCache implements AutoCloseable {
     ObjectNode read = Objects.requireNonNull(secrets.get(name));
     ObjectNode entries = Json.object();
     keys.forEach(entries::putNull);
-    data.forEach(
-        (key, value) ->
-            entries.put(key, Base64.getEncoder().encodeToString(value.getBytes(UTF_8))));
+    data.forEach((key, value) ->
+        entries.put(key, Base64.getEncoder().encodeToString(value.getBytes(UTF_8))));
     invalidate(name);
     try {
       api.merge(
@@ -126,12 +125,11 @@ public final class SecretCache implements AutoCloseable {
 
   /** Forgets all other Secrets, and closes their watches. */
   public void keepOnly(Collection<String> names) {
-    watches.forEach(
-        (name, watch) -> {
-          if (!names.contains(name)) {
-            watch.close();
-          }
-        });
+    watches.forEach((name, watch) -> {
+      if (!names.contains(name)) {
+        watch.close();
+      }
+    });
     watches.keySet().retainAll(names);
     secrets.keySet().retainAll(names);
     current.retainAll(names);

@@ -50,13 +50,12 @@ public final class ShardReport {
               .put("uid", part.uid())
               .put("state", snapshot.state(part.name()).label());
       Optional.ofNullable(snapshot.layout().failures().get(part.name()))
-          .ifPresent(
-              it ->
-                  entry
-                      .putObject("failure")
-                      .put("what", it.what())
-                      .put("why", MarkText.line(it.why()))
-                      .put("times", it.times()));
+          .ifPresent(it ->
+              entry
+                  .putObject("failure")
+                  .put("what", it.what())
+                  .put("why", MarkText.line(it.why()))
+                  .put("times", it.times()));
     }
     return report.toString();
   }
@@ -71,18 +70,16 @@ public final class ShardReport {
               .orElse("");
       Json.MAPPER
           .readTree(text)
-          .forEachEntry(
-              (name, entry) ->
-                  entry
-                      .optional("failure")
-                      .ifPresent(
-                          it ->
-                              failures.put(
-                                  name,
-                                  new CommandFailure(
-                                      Json.text(it, "what"),
-                                      MarkText.line(Json.text(it, "why")),
-                                      Fields.number(it, 1, "times")))));
+          .forEachEntry((name, entry) ->
+              entry
+                  .optional("failure")
+                  .ifPresent(it ->
+                      failures.put(
+                          name,
+                          new CommandFailure(
+                              Json.text(it, "what"),
+                              MarkText.line(Json.text(it, "why")),
+                              Fields.number(it, 1, "times")))));
       return failures;
     } catch (ApiException | JacksonException e) {
       return Map.of();

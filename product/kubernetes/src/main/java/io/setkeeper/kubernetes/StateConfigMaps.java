@@ -149,11 +149,10 @@ public final class StateConfigMaps {
         JOIN_VOTERS,
             commaSeparated(
                 join.voters().stream()
-                    .map(
-                        it ->
-                            it.host()
-                                + "="
-                                + (it.arbiter() ? ARBITER : Double.toString(it.priority())))),
+                    .map(it ->
+                        it.host()
+                            + "="
+                            + (it.arbiter() ? ARBITER : Double.toString(it.priority())))),
         JOIN_ADDED, commaSeparated(join.added().stream().sorted()),
         JOIN_REMOVALS, Integer.toString(join.removals()));
   }
@@ -217,11 +216,10 @@ public final class StateConfigMaps {
     // The pods refer to it, and each restart changes it. Reloader would restart them forever.
     ObjectNode annotations =
         metadata.putObject("annotations").put(WellKnownKeys.RELOADER_IGNORE, "true");
-    replaced.ifPresent(
-        it -> {
-          metadata.put("resourceVersion", it);
-          annotations.put(Annotations.REPLACES, it);
-        });
+    replaced.ifPresent(it -> {
+      metadata.put("resourceVersion", it);
+      annotations.put(Annotations.REPLACES, it);
+    });
     ObjectNode data = configMap.putObject("data");
     new TreeMap<>(data(record)).forEach(data::put);
     return configMap;
@@ -254,11 +252,10 @@ public final class StateConfigMaps {
     }
     record
         .reserved()
-        .ifPresent(
-            ids -> {
-              data.put(SET_APART_FROM, Integer.toString(ids.firstId()));
-              data.put(SET_APART_FOR, "%d/%d".formatted(ids.base().term(), ids.base().version()));
-            });
+        .ifPresent(ids -> {
+          data.put(SET_APART_FROM, Integer.toString(ids.firstId()));
+          data.put(SET_APART_FOR, "%d/%d".formatted(ids.base().term(), ids.base().version()));
+        });
     record.join().map(StateConfigMaps::joinData).ifPresent(data::putAll);
     record.join().filter(Join::standby).ifPresent(_ -> data.put(JOIN_STANDBY, "true"));
     return data;

@@ -41,20 +41,18 @@ public record UserReport(UserAnnotations annotations, long term, UsersView view)
         known.declared().forEach(it -> put(add(json, "declared", it.principal()), it));
         known
             .unusable()
-            .forEach(
-                it ->
-                    Json.list(json, "unusable")
-                        .addObject()
-                        .put("kind", it.kind().word())
-                        .put("secret", it.secret())
-                        .put("why", it.why()));
+            .forEach(it ->
+                Json.list(json, "unusable")
+                    .addObject()
+                    .put("kind", it.kind().word())
+                    .put("secret", it.secret())
+                    .put("why", it.why()));
         known
             .stored()
-            .forEach(
-                it ->
-                    add(json, "stored", it.principal())
-                        .put("id", it.id())
-                        .put("secret", it.secret().orElse("")));
+            .forEach(it ->
+                add(json, "stored", it.principal())
+                    .put("id", it.id())
+                    .put("secret", it.secret().orElse("")));
         known
             .failures()
             .forEach((principal, why) -> add(json, "failures", principal).put("why", why));
@@ -87,11 +85,10 @@ public record UserReport(UserAnnotations annotations, long term, UsersView view)
   /** The reports of the pods that have one, by pod name. */
   static Map<String, UserReport> ofPods(List<ObjectNode> pods) {
     Map<String, UserReport> reports = new HashMap<>();
-    pods.forEach(
-        pod ->
-            Fields.optional(pod, "metadata", "annotations", Annotations.USERS_REPORT)
-                .flatMap(UserReport::parse)
-                .ifPresent(it -> reports.put(Json.name(pod), it)));
+    pods.forEach(pod ->
+        Fields.optional(pod, "metadata", "annotations", Annotations.USERS_REPORT)
+            .flatMap(UserReport::parse)
+            .ifPresent(it -> reports.put(Json.name(pod), it)));
     return reports;
   }
 

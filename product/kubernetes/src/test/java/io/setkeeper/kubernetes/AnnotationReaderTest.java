@@ -87,11 +87,10 @@ class AnnotationReaderTest {
   void withAnInvalidStallTimeoutStallsAreOnlyReported() {
     assertThat(List.of("2s", "11m", "20", "false", ""))
         .map(AnnotationReaderTest::stallTimeout)
-        .allSatisfy(
-            it -> {
-              assertThat(it.stallTimeout()).isEqualTo(StallTimeout.OFF);
-              assertThat(it.faults()).singleElement().asString().contains("3s to 10m");
-            });
+        .allSatisfy(it -> {
+          assertThat(it.stallTimeout()).isEqualTo(StallTimeout.OFF);
+          assertThat(it.faults()).singleElement().asString().contains("3s to 10m");
+        });
   }
 
   private static AnnotationSpec stallTimeout(String text) {
@@ -349,11 +348,10 @@ class AnnotationReaderTest {
   void aMistypedAnnotationIsAFault() {
     assertThat(AnnotationReader.read(Map.of("setkeeper.io/pausd", "true")).faults())
         .singleElement()
-        .satisfies(
-            fault -> {
-              assertThat(fault.annotation()).isEqualTo("setkeeper.io/pausd");
-              assertThat(fault.why()).contains("setkeeper.io/paused", "setkeeper.io/member-N");
-            });
+        .satisfies(fault -> {
+          assertThat(fault.annotation()).isEqualTo("setkeeper.io/pausd");
+          assertThat(fault.why()).contains("setkeeper.io/paused", "setkeeper.io/member-N");
+        });
   }
 
   @Test

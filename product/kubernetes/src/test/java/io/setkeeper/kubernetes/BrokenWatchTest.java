@@ -54,11 +54,10 @@ class BrokenWatchTest {
     api.with(WATCH, ApiResponse.failure(503, "ServiceUnavailable", "no watches"));
     api.closeWatches();
     api.has(PATH, statefulSet(replicas));
-    WAIT.until(
-        () -> {
-          later();
-          return cluster.isBroken();
-        });
+    WAIT.until(() -> {
+      later();
+      return cluster.isBroken();
+    });
   }
 
   @Test

@@ -69,14 +69,13 @@ final class CrowdedApi implements AutoCloseable {
 
   /** A response may be endless, so it gets its own thread. */
   private static void stream(Response response) {
-    Thread.startVirtualThread(
-        () -> {
-          try {
-            response.write();
-          } catch (IOException | InterruptedException _) {
-            // The client has disconnected, or the test is over.
-          }
-        });
+    Thread.startVirtualThread(() -> {
+      try {
+        response.write();
+      } catch (IOException | InterruptedException _) {
+        // The client has disconnected, or the test is over.
+      }
+    });
   }
 
   private void list(HttpExchange exchange, String resource)

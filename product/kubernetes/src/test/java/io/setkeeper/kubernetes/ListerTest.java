@@ -37,10 +37,9 @@ class ListerTest {
     // On a busy machine, an earlier request may run into the short time limit.
     await()
         .atMost(Duration.ofMinutes(1))
-        .untilAsserted(
-            () ->
-                assertUnknown(
-                    pvcs(CrowdedApi.Lists.FALLING_SILENT, Duration.ofSeconds(1)), "is incomplete"));
+        .untilAsserted(() ->
+            assertUnknown(
+                pvcs(CrowdedApi.Lists.FALLING_SILENT, Duration.ofSeconds(1)), "is incomplete"));
   }
 
   private static void assertUnknown(List<Pvc> pvcs, String why) {

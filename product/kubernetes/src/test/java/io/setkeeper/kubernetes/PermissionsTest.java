@@ -148,11 +148,10 @@ class PermissionsTest {
   void theCachedViewReportsThatPodsCantBeWatched() {
     api.forbidding("list pods");
     try (InformerCache cluster = new InformerCache(client, SCOPE, () -> {})) {
-      WAIT.until(
-          () ->
-              cluster.cached().statefulSet() instanceof StatefulSetView.Unknown(String why)
-                  && why.contains("may not list and watch pods in namespace default")
-                  && why.contains("verbs: [list, watch]"));
+      WAIT.until(() ->
+          cluster.cached().statefulSet() instanceof StatefulSetView.Unknown(String why)
+              && why.contains("may not list and watch pods in namespace default")
+              && why.contains("verbs: [list, watch]"));
     }
   }
 
@@ -161,10 +160,9 @@ class PermissionsTest {
     api.forbidding("list configmaps");
     try (InformerCache cluster = new InformerCache(client, SCOPE, () -> {})) {
       WAIT.until(() -> cluster.cached().statefulSet() instanceof StatefulSetView.Known);
-      WAIT.until(
-          () ->
-              cluster.cached().record() instanceof PersistedState.Unknown(String why)
-                  && why.contains("may not list and watch configmaps"));
+      WAIT.until(() ->
+          cluster.cached().record() instanceof PersistedState.Unknown(String why)
+              && why.contains("may not list and watch configmaps"));
       assertThat(cluster.cached().pods()).hasSize(2);
     }
   }
@@ -173,10 +171,9 @@ class PermissionsTest {
   void theCachedViewReportsThatTheStatefulSetCantBeListed() {
     api.forbidding("list statefulsets");
     try (InformerCache cluster = new InformerCache(client, SCOPE, () -> {})) {
-      WAIT.until(
-          () ->
-              cluster.cached().statefulSet() instanceof StatefulSetView.Unknown(String why)
-                  && why.contains("may not list and watch statefulsets.apps"));
+      WAIT.until(() ->
+          cluster.cached().statefulSet() instanceof StatefulSetView.Unknown(String why)
+              && why.contains("may not list and watch statefulsets.apps"));
     }
   }
 
@@ -189,12 +186,11 @@ class PermissionsTest {
         kind == Kind.POD ? namespace.informer(SCOPE.pods()) : namespace.informer(kind, "mongo");
     try (Informer watch = new Informer(kind, namespace, objects, System::nanoTime, () -> {})) {
       watch.start();
-      WAIT.until(
-          () ->
-              watch
-                  .trouble()
-                  .filter(why -> why.contains("may not list and watch " + kind.resource()))
-                  .isPresent());
+      WAIT.until(() ->
+          watch
+              .trouble()
+              .filter(why -> why.contains("may not list and watch " + kind.resource()))
+              .isPresent());
     }
   }
 

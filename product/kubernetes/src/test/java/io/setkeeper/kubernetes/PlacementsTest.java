@@ -20,23 +20,26 @@ class PlacementsTest {
 
   private static String notReady(String reason, String containersReady) {
     return """
-        spec: {nodeName: b}, status: {conditions: [
-          {type: Ready, status: 'False', reason: '%s', lastTransitionTime: '%s'},
-          {type: ContainersReady, status: '%s'}]}"""
+    spec: {nodeName: b}, status: {conditions: [
+      {type: Ready, status: 'False', reason: '%s', lastTransitionTime: '%s'},
+      {type: ContainersReady, status: '%s'}]}\
+    """
         .formatted(reason, THEN, containersReady);
   }
 
   private static String deleted(String state) {
     return """
-        metadata: {deletionTimestamp: '%s'}, spec: {nodeName: b},
-          status: {phase: Running, containerStatuses: [{name: mongo, state: {%s: {}}}]}"""
+    metadata: {deletionTimestamp: '%s'}, spec: {nodeName: b},
+      status: {phase: Running, containerStatuses: [{name: mongo, state: {%s: {}}}]}\
+    """
         .formatted(THEN, state);
   }
 
   private static String pending(String why) {
     return """
-        status: {conditions: [{type: PodScheduled, status: 'False', lastTransitionTime: '%s',
-          message: "0/3 nodes are available: %s."}]}"""
+    status: {conditions: [{type: PodScheduled, status: 'False', lastTransitionTime: '%s',
+      message: "0/3 nodes are available: %s."}]}\
+    """
         .formatted(THEN, why);
   }
 

@@ -12,15 +12,15 @@ class SetScopesTest {
         new StatefulSetObject(
             Yaml.object(
                 """
-            metadata: {name: db}
-            spec:
-              serviceName: db-headless
-              template:
+                metadata: {name: db}
                 spec:
-                  containers:
-                  - {name: mongod}
-                  - {name: sidecar, env: [%s]}
-            """
+                  serviceName: db-headless
+                  template:
+                    spec:
+                      containers:
+                      - {name: mongod}
+                      - {name: sidecar, env: [%s]}
+                """
                     .formatted(env))),
         "shop");
   }
@@ -55,8 +55,8 @@ class SetScopesTest {
             new StatefulSetObject(
                 Json.parse(
                     """
-            {"metadata": {"name": "db", "namespace": "shop"}, "spec": {"serviceName": "members"}}
-            """)));
+                    {"metadata": {"name": "db", "namespace": "shop"}, "spec": {"serviceName": "members"}}
+                    """)));
 
     assertThat(scope.host("db-0")).hasToString("db-0.members.shop.svc.cluster.local:27017");
   }

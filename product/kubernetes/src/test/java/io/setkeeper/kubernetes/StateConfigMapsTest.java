@@ -56,10 +56,9 @@ class StateConfigMapsTest {
   void everyVersionOfTheRecordTellsReloaderToIgnoreIt() {
     PersistedState record = new PersistedState.Initiated("7", "a", 2);
     assertThat(List.of(Optional.<String>empty(), Optional.of("7")))
-        .map(
-            it ->
-                Meta.annotation(
-                    StateConfigMaps.write(SCOPE, record, it), "reloader.stakater.com/ignore"))
+        .map(it ->
+            Meta.annotation(
+                StateConfigMaps.write(SCOPE, record, it), "reloader.stakater.com/ignore"))
         .containsOnly("true");
   }
 

@@ -59,13 +59,12 @@ class StateMapperTest {
     List<ObjectNode> pods = List.of(Yaml.pod(0), Yaml.pod(1));
     List<ObjectNode> states =
         pods.stream()
-            .map(
-                pod ->
-                    Json.with(pod, "status")
-                        .putArray("initContainerStatuses")
-                        .addObject()
-                        .put("name", "seed")
-                        .putObject("state"))
+            .map(pod ->
+                Json.with(pod, "status")
+                    .putArray("initContainerStatuses")
+                    .addObject()
+                    .put("name", "seed")
+                    .putObject("state"))
             .toList();
     states.getFirst().putObject("running");
     states.getLast().putObject("terminated").put("message", "done");

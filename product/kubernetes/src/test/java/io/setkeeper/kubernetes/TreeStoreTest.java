@@ -10,11 +10,10 @@ import tools.jackson.databind.node.ObjectNode;
 class TreeStoreTest {
   private int conversions;
   private final TreeStore store =
-      new TreeStore(
-          object -> {
-            conversions++;
-            return InCluster.untyped().convertValue(object, ObjectNode.class);
-          });
+      new TreeStore(object -> {
+        conversions++;
+        return InCluster.untyped().convertValue(object, ObjectNode.class);
+      });
 
   @Test
   void aWatchedPodIsConvertedOnceAndKeptWithoutItsManagedFields() {
@@ -29,8 +28,8 @@ class TreeStoreTest {
         .isEqualTo(
             Json.parse(
                     """
-                {"metadata": {"name": "mongo-0", "resourceVersion": "7"}, "status": {"podIP": "10.0.0.1"}}
-                """)
+                    {"metadata": {"name": "mongo-0", "resourceVersion": "7"}, "status": {"podIP": "10.0.0.1"}}
+                    """)
                 .toString());
     assertThat(conversions).isOne();
   }

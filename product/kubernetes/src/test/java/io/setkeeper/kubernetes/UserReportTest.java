@@ -34,16 +34,15 @@ class UserReportTest {
                     new Binding.Outdated(false),
                     new Binding.Outdated(true),
                     new Binding.Unwritable("why"))
-                .map(
-                    it ->
-                        new UsersView.Declared(
-                            "a",
-                            user,
-                            List.of(role),
-                            List.of(role),
-                            List.of("roles"),
-                            it,
-                            Optional.of("why")))
+                .map(it ->
+                    new UsersView.Declared(
+                        "a",
+                        user,
+                        List.of(role),
+                        List.of(role),
+                        List.of("roles"),
+                        it,
+                        Optional.of("why")))
                 .toList(),
             List.of(new UsersView.Unusable(Principal.Kind.ROLE, "b", "why")),
             List.of(

@@ -33,7 +33,8 @@ class VolumeSnapshotsTest {
               {"metadata": {"name": "POD", "uid": "uid-POD"},
                "spec": {"volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "data-POD"}}],
                  "containers": [{"name": "backup", "env": [{"name": "SETKEEPER_BACKUP_OF"}],
-                   "volumeMounts": [{"name": "data", "mountPath": "/data/db"}]}]}}"""
+                   "volumeMounts": [{"name": "data", "mountPath": "/data/db"}]}]}}\
+              """
                   .replace("POD", pod))
           .has(
               CORE + "persistentvolumeclaims/data-" + pod,

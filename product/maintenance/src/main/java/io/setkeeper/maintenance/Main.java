@@ -22,11 +22,10 @@ public final class Main {
     CipherSuites.preferChaCha20();
     // The clients' threads would keep the JVM running after a bug.
     Thread.currentThread()
-        .setUncaughtExceptionHandler(
-            (_, bug) -> {
-              bug.printStackTrace();
-              Runtime.getRuntime().exit(2);
-            });
+        .setUncaughtExceptionHandler((_, bug) -> {
+          bug.printStackTrace();
+          Runtime.getRuntime().exit(2);
+        });
     try {
       if (args.length != 1) {
         throw new CommandException(

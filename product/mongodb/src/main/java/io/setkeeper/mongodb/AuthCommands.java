@@ -120,15 +120,14 @@ public final class AuthCommands {
           .flatMap(RecentAuthentications::parse)
           .filter(line -> line.getDateTime("t").getValue() >= since)
           .map(line -> line.getDocument("attr", new BsonDocument()))
-          .forEach(
-              authentication ->
-                  clients
-                      .computeIfAbsent(
-                          text(authentication, "user", "principalName")
-                              + "@"
-                              + text(authentication, "db", "authenticationDatabase"),
-                          _ -> new HashSet<>())
-                      .add(text(authentication, "client", "remote").replaceFirst(":[0-9]+$", "")));
+          .forEach(authentication ->
+              clients
+                  .computeIfAbsent(
+                      text(authentication, "user", "principalName")
+                          + "@"
+                          + text(authentication, "db", "authenticationDatabase"),
+                      _ -> new HashSet<>())
+                  .add(text(authentication, "client", "remote").replaceFirst(":[0-9]+$", "")));
       return clients;
     }
 

@@ -69,12 +69,9 @@ final class CatalogProbe {
               databases.strays(name),
               moves
                   .filter(_ -> draining && databases.hasSizes())
-                  .flatMap(
-                      _ ->
-                          answer(
-                              () ->
-                                  remaining(
-                                      name, databases.withPrimary(name), placement, features)))));
+                  .flatMap(_ ->
+                      answer(() ->
+                          remaining(name, databases.withPrimary(name), placement, features)))));
     }
     return new Catalog.Known(
         // Without a shard, a router answers an aggregation with no documents.
@@ -118,12 +115,12 @@ final class CatalogProbe {
             CurrentOperations.read(
                 router,
                 """
-            [{$currentOp: {allUsers: true}},
-             {$match: {$or: [
-                       {desc: {$in: ['MovePrimaryCoordinator', 'ReshardCollectionCoordinator']}},
-                       {'command._shardsvrMovePrimary': {$type: 'string'}}]}},
-                     {$project: {ns: {$ifNull: ['$command._shardsvrMovePrimary', '$ns']}}}]
-            """)
+                [{$currentOp: {allUsers: true}},
+                 {$match: {$or: [
+                           {desc: {$in: ['MovePrimaryCoordinator', 'ReshardCollectionCoordinator']}},
+                           {'command._shardsvrMovePrimary': {$type: 'string'}}]}},
+                         {$project: {ns: {$ifNull: ['$command._shardsvrMovePrimary', '$ns']}}}]
+                """)
                 .stream())
         .map(it -> text(it, "ns"))
         .distinct()
@@ -157,10 +154,10 @@ final class CatalogProbe {
     return CurrentOperations.read(
             router,
             """
-        [{$currentOp: {allUsers: true}},
-         {$match: {'command.createIndexes': {$type: 'string'}, ns: {$type: 'string'}}},
-         {$group: {_id: '$ns'}}]
-        """)
+            [{$currentOp: {allUsers: true}},
+             {$match: {'command.createIndexes': {$type: 'string'}, ns: {$type: 'string'}}},
+             {$group: {_id: '$ns'}}]
+            """)
         .stream()
         .map(ChunkPlacement::namespace)
         .toList();
@@ -172,15 +169,14 @@ final class CatalogProbe {
         CurrentOperations.read(
                 router,
                 """
-        [{$currentOp: {allUsers: true, idleCursors: true}},
-         {$match: {'cursor.tailable': true, 'cursor.originatingCommand.find': {$exists: false},
-                   ns: {$type: 'string', $ne: 'local.oplog.rs'}}},
-         {$group: {_id: '$ns'}}, {$sort: {_id: 1}}]
-        """)
+                [{$currentOp: {allUsers: true, idleCursors: true}},
+                 {$match: {'cursor.tailable': true, 'cursor.originatingCommand.find': {$exists: false},
+                           ns: {$type: 'string', $ne: 'local.oplog.rs'}}},
+                 {$group: {_id: '$ns'}}, {$sort: {_id: 1}}]
+                """)
             .stream()
-            .map(
-                it ->
-                    text(it, "_id").replace("$cmd.aggregate", "*").replaceFirst("^admin[.]", "*."))
+            .map(it ->
+                text(it, "_id").replace("$cmd.aggregate", "*").replaceFirst("^admin[.]", "*."))
             .toList());
   }
 

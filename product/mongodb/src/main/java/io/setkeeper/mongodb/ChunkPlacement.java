@@ -51,9 +51,8 @@ record ChunkPlacement(Queries router, int limit) {
         UNSHARDED,
         page ->
             count(Filters.and(filter, Filters.in("uuid", page.keySet())))
-                .forEach(
-                    (shard, unsharded) ->
-                        counts.computeIfPresent(shard, (_, all) -> Math.max(0, all - unsharded))));
+                .forEach((shard, unsharded) ->
+                    counts.computeIfPresent(shard, (_, all) -> Math.max(0, all - unsharded))));
     return counts;
   }
 

@@ -44,9 +44,8 @@ public record ClientConnection(
     return CurrentOperations.read(mongod, PIPELINE).stream()
         .filter(it -> !it.containsKey("router") && !it.containsKey("runBy"))
         .map(ClientConnection::of)
-        .filter(
-            it ->
-                it.isClients() && !it.host.isEmpty() && !it.driver.startsWith("NetworkInterfaceTL"))
+        .filter(it ->
+            it.isClients() && !it.host.isEmpty() && !it.driver.startsWith("NetworkInterfaceTL"))
         .toList();
   }
 

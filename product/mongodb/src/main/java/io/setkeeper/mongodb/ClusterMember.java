@@ -60,11 +60,10 @@ public final class ClusterMember {
                   .find("admin", "system.version", BsonDocument.parse("{_id: 'shardIdentity'}"))
                   .stream()
                   .findFirst()
-                  .map(
-                      it ->
-                          new Identity(
-                              it.getObjectId("clusterId").getValue().toHexString(),
-                              Queries.text(it, "shardName")));
+                  .map(it ->
+                      new Identity(
+                          it.getObjectId("clusterId").getValue().toHexString(),
+                          Queries.text(it, "shardName")));
       return Optional.of(
           new Standing(
               !mongod.isGuest() && (!mongod.isPeer() || Users.hasUsers(mongod)), identity));

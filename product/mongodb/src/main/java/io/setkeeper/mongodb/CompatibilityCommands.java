@@ -42,9 +42,8 @@ final class CompatibilityCommands {
     try {
       return version(cached)
           .flatMap(MongoVersion::parse)
-          .flatMap(
-              release ->
-                  of(release, isPrimary ? documents(mongod) : documents(mongod, "local"), config));
+          .flatMap(release ->
+              of(release, isPrimary ? documents(mongod) : documents(mongod, "local"), config));
     } catch (MongoException e) {
       return Optional.empty();
     }
@@ -90,17 +89,12 @@ final class CompatibilityCommands {
       MongoVersion release, List<BsonDocument> documents, BsonDocument config) {
     boolean sharded = Replies.flag(config, "configsvr") || named(SHARD, documents).isPresent();
     return named(FEATURES, documents)
-        .flatMap(
-            document ->
-                Replies.text(document, "version")
-                    .flatMap(MongoVersion::parse)
-                    .map(
-                        features ->
-                            new Compatibility(
-                                release,
-                                features,
-                                document.containsKey("targetVersion"),
-                                sharded)));
+        .flatMap(document ->
+            Replies.text(document, "version")
+                .flatMap(MongoVersion::parse)
+                .map(features ->
+                    new Compatibility(
+                        release, features, document.containsKey("targetVersion"), sharded)));
   }
 
   private static Optional<BsonDocument> named(BsonString id, List<BsonDocument> documents) {

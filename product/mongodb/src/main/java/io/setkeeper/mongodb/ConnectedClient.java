@@ -36,13 +36,12 @@ public record ConnectedClient(String host, String name, int monitors) {
   /** The clients of a mongod, without other members and Setkeeper's own processes. */
   static List<ConnectedClient> read(Commands mongod) {
     return CurrentOperations.read(mongod, PIPELINE).stream()
-        .<ConnectedClient>mapMulti(
-            (group, clients) -> {
-              ClientConnection it = ClientConnection.of(group.getDocument("_id"));
-              if (it.isClients() && !it.isSetkeepers()) {
-                clients.accept(new ConnectedClient(host(group), it.name(), monitors(group)));
-              }
-            })
+        .<ConnectedClient>mapMulti((group, clients) -> {
+          ClientConnection it = ClientConnection.of(group.getDocument("_id"));
+          if (it.isClients() && !it.isSetkeepers()) {
+            clients.accept(new ConnectedClient(host(group), it.name(), monitors(group)));
+          }
+        })
         .toList();
   }
 
@@ -57,12 +56,11 @@ public record ConnectedClient(String host, String name, int monitors) {
   /** The sidecar's answer: a line of JSON for each client. */
   public static String text(List<ConnectedClient> clients) {
     return clients.stream()
-        .map(
-            it ->
-                new BsonDocument("host", new BsonString(it.host))
-                    .append("name", new BsonString(it.name))
-                    .append("monitors", new BsonInt32(it.monitors))
-                    .toJson())
+        .map(it ->
+            new BsonDocument("host", new BsonString(it.host))
+                .append("name", new BsonString(it.name))
+                .append("monitors", new BsonInt32(it.monitors))
+                .toJson())
         .collect(Collectors.joining("\n"));
   }
 
@@ -71,10 +69,9 @@ public record ConnectedClient(String host, String name, int monitors) {
     return text.strip()
         .lines()
         .map(BsonDocument::parse)
-        .map(
-            it ->
-                new ConnectedClient(
-                    it.getString("host").getValue(), it.getString("name").getValue(), monitors(it)))
+        .map(it ->
+            new ConnectedClient(
+                it.getString("host").getValue(), it.getString("name").getValue(), monitors(it)))
         .toList();
   }
 }

@@ -415,10 +415,9 @@ public final class Mongods implements AutoCloseable {
    * if the mongods do not use TLS, or this one does not answer.
    */
   public Optional<CertificateView> servedCertificate(HostPort address) {
-    return tls.flatMap(
-        context ->
-            CertificateProbe.read(
-                new MongodAddress(address, nameOf.apply(address)), context.settings(), timeouts));
+    return tls.flatMap(context ->
+        CertificateProbe.read(
+            new MongodAddress(address, nameOf.apply(address)), context.settings(), timeouts));
   }
 
   /**
@@ -478,12 +477,11 @@ public final class Mongods implements AutoCloseable {
   public Optional<String> trustedCertificates() throws IOException {
     try {
       return tls.flatMap(context -> context.settings().ca())
-          .map(
-              file ->
-                  Pem.read(file).stream()
-                      .filter(it -> it.label().equals("CERTIFICATE"))
-                      .map(Pem::text)
-                      .collect(Collectors.joining()));
+          .map(file ->
+              Pem.read(file).stream()
+                  .filter(it -> it.label().equals("CERTIFICATE"))
+                  .map(Pem::text)
+                  .collect(Collectors.joining()));
     } catch (IllegalArgumentException e) {
       throw new IOException(e.getMessage(), e);
     }
@@ -521,14 +519,13 @@ public final class Mongods implements AutoCloseable {
   public void keepOnly(Set<HostPort> addresses) {
     connections
         .values()
-        .removeIf(
-            connection -> {
-              boolean unused = !addresses.contains(connection.address());
-              if (unused) {
-                Thread.ofVirtual().name("disconnect").start(connection::close);
-              }
-              return unused;
-            });
+        .removeIf(connection -> {
+          boolean unused = !addresses.contains(connection.address());
+          if (unused) {
+            Thread.ofVirtual().name("disconnect").start(connection::close);
+          }
+          return unused;
+        });
   }
 
   @Override

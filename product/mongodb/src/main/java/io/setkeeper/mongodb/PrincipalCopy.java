@@ -38,16 +38,15 @@ record PrincipalCopy(Commands target, SetGlobals wanted, Optional<Principal> spa
     wanted.missingIn(present).stream()
         .filter(it -> !it.isUser())
         .forEach(it -> putRole("create", it, new BsonDocument()));
-    wanted.principals.forEach(
-        (principal, document) -> {
-          if (isCopied(principal) && !document.equals(present.principals.get(principal))) {
-            if (principal.isUser()) {
-              putUser(document);
-            } else {
-              putRole("update", principal, document);
-            }
-          }
-        });
+    wanted.principals.forEach((principal, document) -> {
+      if (isCopied(principal) && !document.equals(present.principals.get(principal))) {
+        if (principal.isUser()) {
+          putUser(document);
+        } else {
+          putRole("update", principal, document);
+        }
+      }
+    });
   }
 
   private boolean isCopied(Principal principal) {

@@ -84,10 +84,9 @@ public final class Router {
    * Reads the unsharded collections that {@code moveCollection} rejects; empty without an answer.
    */
   public Optional<NameList> immovableIn(List<String> databases) {
-    return Replies.answer(
-        () ->
-            new ChunkPlacement(new Queries(mongos), Queries.PAGE)
-                .immovable(databases, new CatalogProbe(mongos).version()));
+    return Replies.answer(() ->
+        new ChunkPlacement(new Queries(mongos), Queries.PAGE)
+            .immovable(databases, new CatalogProbe(mongos).version()));
   }
 
   /** Reads the state of the balancer; empty without an answer. */
@@ -221,7 +220,8 @@ public final class Router {
         """
         [{$collStats: {storageStats: {}}},
          {$project: {shard: 1, size: '$storageStats.size', disk: '$storageStats.totalSize',
-           orphans: {$multiply: ['$storageStats.numOrphanDocs', '$storageStats.avgObjSize']}}}]""";
+           orphans: {$multiply: ['$storageStats.numOrphanDocs', '$storageStats.avgObjSize']}}}]\
+        """;
 
     /** The users' collections that have data on one of these shards. */
     List<CollectionSize> on(List<String> shards) {
@@ -248,10 +248,8 @@ public final class Router {
 
     private List<String> databases(List<String> shards) {
       return Replies.documents(router.server().ask("listDatabases"), "databases")
-          .filter(
-              it ->
-                  shards.stream()
-                      .anyMatch(it.getDocument("shards", new BsonDocument())::containsKey))
+          .filter(it ->
+              shards.stream().anyMatch(it.getDocument("shards", new BsonDocument())::containsKey))
           .map(it -> text(it, "name"))
           .filter(Databases::isOfUser)
           .toList();
@@ -339,10 +337,9 @@ public final class Router {
           stats.getDocument("pools").entrySet().stream()
               .filter(pool -> names.matcher(pool.getKey()).find())
               .flatMap(pool -> pool.getValue().asDocument().entrySet().stream())
-              .filter(
-                  it ->
-                      it.getValue() instanceof BsonDocument host
-                          && Replies.integer(host, "inUse", 0) > 0)
+              .filter(it ->
+                  it.getValue() instanceof BsonDocument host
+                      && Replies.integer(host, "inUse", 0) > 0)
               .map(host -> HostPort.parse(host.getKey()))
               .collect(Collectors.toSet()));
     }

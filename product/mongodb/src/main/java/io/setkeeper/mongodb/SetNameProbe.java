@@ -35,10 +35,9 @@ final class SetNameProbe {
       BsonDocument reply = mongod.ask("getCmdLineOpts");
       return Replies.document(reply, "parsed")
           .flatMap(options -> Replies.document(options, "replication"))
-          .flatMap(
-              replication ->
-                  Replies.text(replication, "replSet")
-                      .or(() -> Replies.text(replication, "replSetName")))
+          .flatMap(replication ->
+              Replies.text(replication, "replSet")
+                  .or(() -> Replies.text(replication, "replSetName")))
           // Long ago, the name could be followed by a slash and members.
           .map(name -> name.replaceFirst("/.*$", ""))
           .filter(name -> !name.isEmpty())

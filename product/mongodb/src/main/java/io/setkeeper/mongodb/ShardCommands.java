@@ -65,12 +65,11 @@ public final class ShardCommands {
   public Optional<List<String>> databases() {
     BsonDocument command =
         BsonDocument.parse("{listDatabases: 1, nameOnly: true, authorizedDatabases: false}");
-    return answer(
-        () ->
-            Replies.documents(server.ask("admin", command), "databases")
-                .map(it -> it.getString("name").getValue())
-                .filter(it -> !INTERNAL.contains(it))
-                .toList());
+    return answer(() ->
+        Replies.documents(server.ask("admin", command), "databases")
+            .map(it -> it.getString("name").getValue())
+            .filter(it -> !INTERNAL.contains(it))
+            .toList());
   }
 
   /** Tells a router's cluster of a database that a shard has. It shards no collection. */

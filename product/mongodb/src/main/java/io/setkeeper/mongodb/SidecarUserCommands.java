@@ -51,14 +51,13 @@ public final class SidecarUserCommands {
             Optional.empty());
     try {
       return find("showCredentials")
-          .map(
-              it ->
-                  new SidecarUserMemory.Stored(
-                      UserDocuments.stored(it).id(),
-                      rotated(it),
-                      passwords.matches(own, Replies.section(it, "credentials")),
-                      isRoot(it),
-                      mayReconfigure(it)));
+          .map(it ->
+              new SidecarUserMemory.Stored(
+                  UserDocuments.stored(it).id(),
+                  rotated(it),
+                  passwords.matches(own, Replies.section(it, "credentials")),
+                  isRoot(it),
+                  mayReconfigure(it)));
     } catch (MongoException e) {
       throw new IOException(Failures.words(e), e);
     }
@@ -128,11 +127,10 @@ public final class SidecarUserCommands {
           : Failures.outcome(e);
     }
     return Replies.document(reply, "writeConcernError")
-        .<Outcome>map(
-            error ->
-                new Outcome.Unknown(
-                    "most members have not confirmed the change yet: "
-                        + Replies.text(error, "errmsg").orElse("no reason")))
+        .<Outcome>map(error ->
+            new Outcome.Unknown(
+                "most members have not confirmed the change yet: "
+                    + Replies.text(error, "errmsg").orElse("no reason")))
         .orElseGet(Outcome.Done::new);
   }
 

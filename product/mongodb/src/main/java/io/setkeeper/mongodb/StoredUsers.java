@@ -233,11 +233,10 @@ public final class StoredUsers {
       // The next user of a rotation must not be able to log in from more places than the former.
       documents.values().stream()
           .filter(it -> UserDocuments.secretOfUser(it).equals(Optional.of(wanted.secret())))
-          .forEach(
-              former ->
-                  Stream.of("customData", "authenticationRestrictions")
-                      .filter(former::containsKey)
-                      .forEach(field -> command.put(field, former.get(field))));
+          .forEach(former ->
+              Stream.of("customData", "authenticationRestrictions")
+                  .filter(former::containsKey)
+                  .forEach(field -> command.put(field, former.get(field))));
     }
     return send(wanted.principal(), command, ". Correct Secret " + wanted.secret());
   }

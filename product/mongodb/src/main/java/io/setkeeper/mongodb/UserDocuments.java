@@ -87,18 +87,15 @@ final class UserDocuments {
 
   private static Stream<Privilege> allPrivileges(BsonDocument role) {
     return Replies.documents(role, "privileges")
-        .flatMap(
-            privilege -> {
-              Map<String, String> resource = new HashMap<>();
-              privilege
-                  .getDocument("resource")
-                  .forEach(
-                      (key, value) ->
-                          resource.put(
-                              key, value instanceof BsonString text ? text.getValue() : "true"));
-              return privilege.getArray("actions").stream()
-                  .map(action -> new Privilege(resource, action.asString().getValue()));
-            });
+        .flatMap(privilege -> {
+          Map<String, String> resource = new HashMap<>();
+          privilege
+              .getDocument("resource")
+              .forEach((key, value) ->
+                  resource.put(key, value instanceof BsonString text ? text.getValue() : "true"));
+          return privilege.getArray("actions").stream()
+              .map(action -> new Privilege(resource, action.asString().getValue()));
+        });
   }
 
   /** The command that creates a principal, or that updates the stored one. */
@@ -151,10 +148,9 @@ final class UserDocuments {
   static BsonArray names(List<Principal> roles) {
     return new BsonArray(
         roles.stream()
-            .map(
-                it ->
-                    new BsonDocument("role", new BsonString(it.name()))
-                        .append("db", new BsonString(it.database())))
+            .map(it ->
+                new BsonDocument("role", new BsonString(it.name()))
+                    .append("db", new BsonString(it.database())))
             .toList());
   }
 
@@ -162,10 +158,9 @@ final class UserDocuments {
     BsonDocument resource = new BsonDocument();
     privilege
         .resource()
-        .forEach(
-            (key, value) ->
-                resource.append(
-                    key, Privilege.FLAGS.contains(key) ? BsonBoolean.TRUE : new BsonString(value)));
+        .forEach((key, value) ->
+            resource.append(
+                key, Privilege.FLAGS.contains(key) ? BsonBoolean.TRUE : new BsonString(value)));
     return new BsonDocument("resource", resource)
         .append("actions", new BsonArray(List.of(new BsonString(privilege.action()))));
   }

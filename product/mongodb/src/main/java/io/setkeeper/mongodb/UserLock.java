@@ -175,10 +175,9 @@ public record UserLock(BiFunction<String, BsonDocument, BsonDocument> mongod) {
     return "%s, run in mongosh: %s%s"
         .formatted(
             secret
-                .map(
-                    it ->
-                        "If Secret %s still declares it, it gets that password. To admit it otherwise"
-                            .formatted(printable(it)))
+                .map(it ->
+                    "If Secret %s still declares it, it gets that password. To admit it otherwise"
+                        .formatted(printable(it)))
                 .orElse("To admit it again"),
             call,
             admit);

@@ -95,17 +95,16 @@ public record UserSnapshot(String set, OpTime at, Map<String, User> users) {
   }
 
   private static void addSalts(BsonDocument document, List<String> to) {
-    document.forEach(
-        (name, value) -> {
-          if (name.contains("customData")) {
-            return;
-          }
-          if (value instanceof BsonDocument inner) {
-            addSalts(inner, to);
-          } else if (name.endsWith("salt") && value instanceof BsonString salt) {
-            to.add(salt.getValue());
-          }
-        });
+    document.forEach((name, value) -> {
+      if (name.contains("customData")) {
+        return;
+      }
+      if (value instanceof BsonDocument inner) {
+        addSalts(inner, to);
+      } else if (name.endsWith("salt") && value instanceof BsonString salt) {
+        to.add(salt.getValue());
+      }
+    });
   }
 
   private static String hash(String text) {
@@ -117,13 +116,12 @@ public record UserSnapshot(String set, OpTime at, Map<String, User> users) {
   public String text() {
     return "1 %s %d %d %d".formatted(set, at.term(), at.seconds(), at.increment())
         + users.entrySet().stream()
-            .map(
-                it ->
-                    " %s:%s%s"
-                        .formatted(
-                            it.getKey(),
-                            it.getValue().password(),
-                            it.getValue().isManaged() ? ":m" : ""))
+            .map(it ->
+                " %s:%s%s"
+                    .formatted(
+                        it.getKey(),
+                        it.getValue().password(),
+                        it.getValue().isManaged() ? ":m" : ""))
             .collect(Collectors.joining());
   }
 

@@ -75,12 +75,11 @@ record VolumeContents(Commands commands) {
         .forEach(section -> ask.append(section, new BsonInt32(0)));
     return Replies.document(commands.ask("admin", ask), "catalogStats")
         .filter(stats -> stats.containsKey("internalCollections"))
-        .map(
-            stats ->
-                Replies.integer(stats, "collections", 0)
-                        + Replies.integer(stats, "timeseries", 0)
-                        + Replies.integer(stats, "views", 0)
-                    == 0);
+        .map(stats ->
+            Replies.integer(stats, "collections", 0)
+                    + Replies.integer(stats, "timeseries", 0)
+                    + Replies.integer(stats, "views", 0)
+                == 0);
   }
 
   private Optional<Boolean> databasesAreEmpty() {

@@ -81,12 +81,11 @@ record WriteConcernProbe(Commands commands) {
   private static Optional<String> lastErrorDefaults(BsonDocument config) {
     return Replies.document(config, "settings")
         .flatMap(settings -> Replies.document(settings, "getLastErrorDefaults"))
-        .filter(
-            concern ->
-                Replies.integer(concern, "w", concern.containsKey("w") ? 0 : 1) != 1
-                    || Replies.integer(concern, "wtimeout", 0) != 0
-                    || concern.containsKey("j")
-                    || concern.containsKey("fsync"))
+        .filter(concern ->
+            Replies.integer(concern, "w", concern.containsKey("w") ? 0 : 1) != 1
+                || Replies.integer(concern, "wtimeout", 0) != 0
+                || concern.containsKey("j")
+                || concern.containsKey("fsync"))
         .map(WriteConcernProbe::settable);
   }
 

@@ -136,10 +136,8 @@ public final class WriteDrain {
     return writes.stream().anyMatch(it -> isIdle(it) && held.contains(session(it)))
         && writes.stream()
             .filter(it -> !isIdle(it) && !isHeld(it))
-            .anyMatch(
-                it ->
-                    Replies.integer(it, "writeConflicts", 0) > 0
-                        || Replies.flag(it, "waitingForLock"));
+            .anyMatch(it ->
+                Replies.integer(it, "writeConflicts", 0) > 0 || Replies.flag(it, "waitingForLock"));
   }
 
   private static Set<BsonValue> heldSessions(List<BsonDocument> writes) {

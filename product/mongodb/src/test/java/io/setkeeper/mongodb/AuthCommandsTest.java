@@ -40,11 +40,11 @@ class AuthCommandsTest {
     mongod.reply(
         "aggregate",
         """
-    {cursor: {id: 0, firstBatch: [
-      {client: "a:1", driver: "MongoDB Internal Client", appName: "MongoDB Shell"},
-      {client: "b:1", effectiveUsers: [{user: "app", db: "shop"}]},
-      {client: "c:1", effectiveUsers: [{user: "__system", db: "local"}]}]}}
-    """);
+        {cursor: {id: 0, firstBatch: [
+          {client: "a:1", driver: "MongoDB Internal Client", appName: "MongoDB Shell"},
+          {client: "b:1", effectiveUsers: [{user: "app", db: "shop"}]},
+          {client: "c:1", effectiveUsers: [{user: "__system", db: "local"}]}]}}
+        """);
 
     assertThat(new AuthCommands(mongod).connections().orElseThrow())
         .extracting(ClientConnection::host)

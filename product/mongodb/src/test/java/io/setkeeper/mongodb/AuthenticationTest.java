@@ -51,17 +51,16 @@ class AuthenticationTest {
     AtomicInteger authentications = new AtomicInteger();
     Timeouts little = new Timeouts(Duration.ofSeconds(5), Duration.ofMillis(500));
     try (FakeMongod mongod =
-            FakeMongod.start(
-                client -> {
-                  FakeMongod.Conversation conversation = keyfile.greet(client);
-                  return command -> {
-                    if (command.containsKey("saslStart")) {
-                      authentications.incrementAndGet();
-                      await().atMost(1, MINUTES).until(() -> resume.getCount() == 0);
-                    }
-                    return conversation.answer(command);
-                  };
-                });
+            FakeMongod.start(client -> {
+              FakeMongod.Conversation conversation = keyfile.greet(client);
+              return command -> {
+                if (command.containsKey("saslStart")) {
+                  authentications.incrementAndGet();
+                  await().atMost(1, MINUTES).until(() -> resume.getCount() == 0);
+                }
+                return conversation.answer(command);
+              };
+            });
         Mongods mongods =
             new Mongods(access("keeper", PASSWORD), little, HostPort::host, () -> {})) {
       for (int question = 0; question < 3; question++) {
@@ -202,10 +201,9 @@ class AuthenticationTest {
         Mongods mongods = mongods("keeper", PASSWORD)) {
       await()
           .atMost(1, MINUTES)
-          .untilAsserted(
-              () ->
-                  assertWhyUnknown(mongod, mongods)
-                      .contains("can't check whether it is empty", "SETKEEPER_KEY_FILE"));
+          .untilAsserted(() ->
+              assertWhyUnknown(mongod, mongods)
+                  .contains("can't check whether it is empty", "SETKEEPER_KEY_FILE"));
     }
   }
 
@@ -260,11 +258,10 @@ class AuthenticationTest {
         Mongods mongods = mongods("keeper", PASSWORD)) {
       await()
           .atMost(1, MINUTES)
-          .untilAsserted(
-              () ->
-                  assertWhyUnknown(mongod, mongods)
-                      .contains("it is an arbiter")
-                      .doesNotContain("MONGODB_PASSWORD"));
+          .untilAsserted(() ->
+              assertWhyUnknown(mongod, mongods)
+                  .contains("it is an arbiter")
+                  .doesNotContain("MONGODB_PASSWORD"));
     }
   }
 

@@ -60,12 +60,11 @@ class CatchUpIT {
     patiently().until(() -> mongods.stepUp(successor) instanceof Outcome.Done);
 
     patiently()
-        .until(
-            () ->
-                mongods.ask(successor) instanceof Mongod.InSet it
-                    && it.state() == MemberState.PRIMARY
-                    && !it.writable()
-                    && it.peer(0).orElseThrow().applied().compareTo(it.applied()) > 0);
+        .until(() ->
+            mongods.ask(successor) instanceof Mongod.InSet it
+                && it.state() == MemberState.PRIMARY
+                && !it.writable()
+                && it.peer(0).orElseThrow().applied().compareTo(it.applied()) > 0);
     assertThat(mongods.progress(successor).testWrite()).as("the test of its disk").isPresent();
     assertThat(mongods.abortCatchUp(successor)).isEqualTo(new Outcome.Done());
     for (int i : List.of(1, 2)) {

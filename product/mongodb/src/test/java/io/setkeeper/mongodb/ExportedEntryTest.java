@@ -11,9 +11,10 @@ class ExportedEntryTest {
     BsonDocument entry =
         BsonDocument.parse(
             """
-    {ts: Timestamp(9, 2), t: NumberLong(3), op: 'c', ns: 'admin.$cmd', o: {applyOps: [
-      {op: 'i', ns: 'shop.orders', o: {_id: NumberLong(1)}}, {op: 'd', ns: 'shop.carts', o: {_id: 1}},
-      {op: 'n', ns: '', o: {}}, {op: 'd', ns: 'config.system.sessions', o: {_id: 1}}]}}""");
+            {ts: Timestamp(9, 2), t: NumberLong(3), op: 'c', ns: 'admin.$cmd', o: {applyOps: [
+              {op: 'i', ns: 'shop.orders', o: {_id: NumberLong(1)}}, {op: 'd', ns: 'shop.carts', o: {_id: 1}},
+              {op: 'n', ns: '', o: {}}, {op: 'd', ns: 'config.system.sessions', o: {_id: 1}}]}}\
+            """);
 
     ExportedEntry exported = ExportedEntry.of(entry);
 

@@ -19,10 +19,10 @@ class ShardCommandsTest {
                 "aggregate",
                 batch(
                     """
-        {client: "10.0.0.1:1", appName: "direct", driver: "PyMongo"},
-        {client: "10.0.0.2:1", appName: "routed", driver: "PyMongo", router: {}, effectiveUsers: [{user: "app", db: "admin"}]},
-        {client: "10.0.0.2:2", driver: "NetworkInterfaceTL-ShardRegistry"}
-        """));
+                    {client: "10.0.0.1:1", appName: "direct", driver: "PyMongo"},
+                    {client: "10.0.0.2:1", appName: "routed", driver: "PyMongo", router: {}, effectiveUsers: [{user: "app", db: "admin"}]},
+                    {client: "10.0.0.2:2", driver: "NetworkInterfaceTL-ShardRegistry"}
+                    """));
 
     assertThat(new ShardCommands(shard).directClients().orElseThrow())
         .extracting(ClientConnection::application)

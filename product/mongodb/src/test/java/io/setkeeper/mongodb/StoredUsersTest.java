@@ -21,9 +21,10 @@ class StoredUsersTest {
           .reply(
               "system.users",
               """
-      {cursor: {firstBatch: [{user: "app", db: "shop", roles: [{role: "clerk", db: "shop"}],
-        customData: {team: "cart", setkeeper: {secret: "a"}},
-        authenticationRestrictions: [{clientSource: ["10.0.0.0/8"]}]}]}}""");
+              {cursor: {firstBatch: [{user: "app", db: "shop", roles: [{role: "clerk", db: "shop"}],
+                customData: {team: "cart", setkeeper: {secret: "a"}},
+                authenticationRestrictions: [{clientSource: ["10.0.0.0/8"]}]}]}}\
+              """);
 
   private StoredUsers read() throws IOException {
     return StoredUsers.read(mongod, List.of(NEXT), new PasswordCheck());

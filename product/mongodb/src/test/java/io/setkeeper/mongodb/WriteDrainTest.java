@@ -25,11 +25,8 @@ class WriteDrainTest {
 
   private List<String> changes() {
     return mongod.told.stream()
-        .map(
-            it ->
-                it.containsKey(TICKETS)
-                    ? "admit " + it.getInt32(TICKETS).getValue()
-                    : it.getFirstKey())
+        .map(it ->
+            it.containsKey(TICKETS) ? "admit " + it.getInt32(TICKETS).getValue() : it.getFirstKey())
         .toList();
   }
 

@@ -41,10 +41,8 @@ public final class ClusterSnapshotReader {
 
   /** Sends something to the router that has given the last catalog. */
   public <T> Optional<T> toRouter(Function<Router, Optional<T>> request) {
-    return route.flatMap(
-        it ->
-            transport.send(
-                it.part(), it.pod(), (mongods, at) -> request.apply(mongods.router(at))));
+    return route.flatMap(it ->
+        transport.send(it.part(), it.pod(), (mongods, at) -> request.apply(mongods.router(at))));
   }
 
   /** The last router comes first: it answers, and it never shows an older catalog than before. */
@@ -121,22 +119,20 @@ public final class ClusterSnapshotReader {
               .replicaSetId()
               .flatMap(id -> toRouter(router -> router.hasRemoved(identity.shardName(), id)));
     }
-    return removed.map(
-        was ->
-            was
-                ? new Candidate.Removed(config.setName())
-                : new Candidate.New(primary, standing.hasUser(), withoutRole(part, config)));
+    return removed.map(was ->
+        was
+            ? new Candidate.Removed(config.setName())
+            : new Candidate.New(primary, standing.hasUser(), withoutRole(part, config)));
   }
 
   /** An arbiter lets nobody log in, and has no data. */
   private List<String> withoutRole(ClusterPart part, ReplicaSetConfig config) {
     return part.pods().stream()
         .filter(pod -> config.member(pod.host()).filter(it -> !it.arbiterOnly()).isPresent())
-        .filter(
-            pod ->
-                !transport
-                    .send(part, pod, (mongods, at) -> mongods.inCluster(at).runsAsShard())
-                    .orElse(false))
+        .filter(pod ->
+            !transport
+                .send(part, pod, (mongods, at) -> mongods.inCluster(at).runsAsShard())
+                .orElse(false))
         .map(Pod::name)
         .toList();
   }

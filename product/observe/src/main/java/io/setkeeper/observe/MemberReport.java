@@ -67,11 +67,10 @@ public record MemberReport(
         new TreeMap<>(Fields.strings(statefulSet, "metadata", "annotations"));
     requests
         .keySet()
-        .removeIf(
-            key ->
-                !key.contains(Annotations.PREFIX)
-                    || key.startsWith(Annotations.MAINTAIN_PREFIX)
-                    || key.equals(Annotations.BACKUP_REQUEST));
+        .removeIf(key ->
+            !key.contains(Annotations.PREFIX)
+                || key.startsWith(Annotations.MAINTAIN_PREFIX)
+                || key.equals(Annotations.BACKUP_REQUEST));
     return Json.text(statefulSet, "metadata", "generation")
         + "-"
         + Integer.toHexString(requests.toString().hashCode());

@@ -106,13 +106,12 @@ public final class MemberReportJson {
         .put("configVersion", config.version().version());
     json.put("heartbeatMillis", in.heartbeatInterval().toMillis());
     in.compatibility()
-        .ifPresent(
-            it ->
-                json.putObject("fcv")
-                    .put("binary", it.release().toString())
-                    .put("version", it.features().toString())
-                    .put("changing", it.changing())
-                    .put("sharded", it.sharded()));
+        .ifPresent(it ->
+            json.putObject("fcv")
+                .put("binary", it.release().toString())
+                .put("version", it.features().toString())
+                .put("changing", it.changing())
+                .put("sharded", it.sharded()));
     for (Member member : config.members()) {
       ObjectNode entry = Json.list(json, "members").addObject();
       put(entry, member);
@@ -142,15 +141,10 @@ public final class MemberReportJson {
   private static Optional<Compatibility> compatibility(JsonNode json) {
     Optional<MongoVersion> features = MongoVersion.parse(Json.text(json, "version"));
     return MongoVersion.parse(Json.text(json, "binary"))
-        .flatMap(
-            binary ->
-                features.map(
-                    it ->
-                        new Compatibility(
-                            binary,
-                            it,
-                            Fields.flag(json, "changing"),
-                            Fields.flag(json, "sharded"))));
+        .flatMap(binary ->
+            features.map(it ->
+                new Compatibility(
+                    binary, it, Fields.flag(json, "changing"), Fields.flag(json, "sharded"))));
   }
 
   private static void put(ObjectNode json, Member member) {
@@ -203,11 +197,10 @@ public final class MemberReportJson {
     vitals.initialSync().ifPresent(it -> putBytes(json, "sync", it.copiedBytes(), it.totalBytes()));
     vitals
         .oplog()
-        .ifPresent(
-            it ->
-                putBytes(json, "oplog", it.usedBytes(), it.maxBytes())
-                    .put("seconds", it.span().toSeconds())
-                    .put("retentionSeconds", it.minRetention().toSeconds()));
+        .ifPresent(it ->
+            putBytes(json, "oplog", it.usedBytes(), it.maxBytes())
+                .put("seconds", it.span().toSeconds())
+                .put("retentionSeconds", it.minRetention().toSeconds()));
     details.certificate().ifPresent(it -> json.put("certificate", it.text()));
     if (!vitals.waits().equals(MemberWaits.NONE)) {
       put(json.putObject("waits"), vitals.waits());

@@ -67,10 +67,8 @@ public final class RemoteSnapshotReader implements AutoCloseable {
       MongodAccess access,
       List<AddressResolver> resolvers) {
     return SetScopes.of(client, namespace, statefulSet)
-        .map(
-            scope ->
-                new RemoteSnapshotReader(
-                    ClusterReader.withoutNodes(client, scope), access, resolvers));
+        .map(scope ->
+            new RemoteSnapshotReader(ClusterReader.withoutNodes(client, scope), access, resolvers));
   }
 
   /**

@@ -65,12 +65,11 @@ final class Message {
 
   /** The name of the document's first element. In a request this is the command's name. */
   Optional<String> firstName() {
-    return document.flatMap(
-        at -> {
-          int name = at.start() + Integer.BYTES + 1;
-          int end = endOfName(name, at.end());
-          return end < at.end() ? Optional.of(nameAt(name, end)) : Optional.empty();
-        });
+    return document.flatMap(at -> {
+      int name = at.start() + Integer.BYTES + 1;
+      int end = endOfName(name, at.end());
+      return end < at.end() ? Optional.of(nameAt(name, end)) : Optional.empty();
+    });
   }
 
   /**

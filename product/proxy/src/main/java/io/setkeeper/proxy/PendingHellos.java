@@ -56,13 +56,12 @@ final class PendingHellos {
   /** Records that the reply to a hello has arrived. */
   synchronized void replied(MessageHeader reply, boolean moreToCome) {
     find(reply.responseTo())
-        .ifPresent(
-            exchange -> {
-              open.remove(exchange);
-              if (moreToCome) {
-                open.add(new Exchange(exchange.request(), reply.requestId()));
-              }
-            });
+        .ifPresent(exchange -> {
+          open.remove(exchange);
+          if (moreToCome) {
+            open.add(new Exchange(exchange.request(), reply.requestId()));
+          }
+        });
   }
 
   private Optional<Exchange> find(int responseTo) {

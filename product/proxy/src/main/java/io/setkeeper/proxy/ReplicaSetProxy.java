@@ -60,23 +60,21 @@ public final class ReplicaSetProxy implements AutoCloseable {
     Map<MemberAddress, MemberProxy> added = openNew(members);
     Map<MemberAddress, MemberProxy> before = open;
     Map<MemberAddress, MemberProxy> now = new HashMap<>(added);
-    before.forEach(
-        (member, proxy) -> {
-          Upstream upstream = members.get(member);
-          if (upstream != null) {
-            proxy.leadTo(upstream);
-            now.put(member, proxy);
-          }
-        });
+    before.forEach((member, proxy) -> {
+      Upstream upstream = members.get(member);
+      if (upstream != null) {
+        proxy.leadTo(upstream);
+        now.put(member, proxy);
+      }
+    });
     open = Map.copyOf(now);
     added.forEach((member, proxy) -> remembered.put(member, proxy.port()));
     added.values().forEach(MemberProxy::start);
-    before.forEach(
-        (member, proxy) -> {
-          if (!now.containsKey(member)) {
-            proxy.close();
-          }
-        });
+    before.forEach((member, proxy) -> {
+      if (!now.containsKey(member)) {
+        proxy.close();
+      }
+    });
   }
 
   /**
@@ -98,14 +96,13 @@ public final class ReplicaSetProxy implements AutoCloseable {
   public synchronized void reserve(Map<MemberAddress, Integer> ports) {
     ports.values().forEach(Ports::check);
     Map<MemberAddress, MemberProxy> kept = new HashMap<>();
-    open.forEach(
-        (member, proxy) -> {
-          if (ports.getOrDefault(member, proxy.port()) == proxy.port()) {
-            kept.put(member, proxy);
-          } else {
-            proxy.close();
-          }
-        });
+    open.forEach((member, proxy) -> {
+      if (ports.getOrDefault(member, proxy.port()) == proxy.port()) {
+        kept.put(member, proxy);
+      } else {
+        proxy.close();
+      }
+    });
     open = Map.copyOf(kept);
     remembered
         .entrySet()

@@ -93,11 +93,10 @@ class DriverThroughProxyTest {
       await().atMost(1, MINUTES).until(() -> seen(client), proxyAddresses()::equals);
     }
     assertThat(members)
-        .allSatisfy(
-            member ->
-                assertThat(member.hellos())
-                    .isNotEmpty()
-                    .allSatisfy(hello -> assertThat(hello.keySet()).doesNotContain("compression")));
+        .allSatisfy(member ->
+            assertThat(member.hellos())
+                .isNotEmpty()
+                .allSatisfy(hello -> assertThat(hello.keySet()).doesNotContain("compression")));
   }
 
   private void openProxies() throws IOException {

@@ -8,11 +8,10 @@ final class EchoMember implements AutoCloseable {
 
   EchoMember(byte[] greeting) {
     server =
-        TcpServer.start(
-            client -> {
-              client.getOutputStream().write(greeting);
-              client.getInputStream().transferTo(client.getOutputStream());
-            });
+        TcpServer.start(client -> {
+          client.getOutputStream().write(greeting);
+          client.getInputStream().transferTo(client.getOutputStream());
+        });
   }
 
   Upstream upstream() {

@@ -71,12 +71,9 @@ record ChunkBounds(RunningCopy copy, CopyClient router, List<CopyClient> shards)
         config("chunks")
             .find(Filters.eq("uuid", collection.get("uuid")))
             .sort(Sorts.ascending("min"))
-            .map(
-                it ->
-                    new Chunk(
-                        it.getDocument("min"),
-                        it.getDocument("max"),
-                        it.getString("shard").getValue()))
+            .map(it ->
+                new Chunk(
+                    it.getDocument("min"), it.getDocument("max"), it.getString("shard").getValue()))
             .into(new ArrayList<>());
     if (chunks.size() < 2) {
       return;
@@ -196,13 +193,12 @@ record ChunkBounds(RunningCopy copy, CopyClient router, List<CopyClient> shards)
       BsonDocument key = bound.clone();
       index
           .getDocument("key")
-          .forEach(
-              (field, order) ->
-                  key.putIfAbsent(
-                      field,
-                      order.isNumber() && order.asNumber().doubleValue() < 0
-                          ? new BsonMaxKey()
-                          : new BsonMinKey()));
+          .forEach((field, order) ->
+              key.putIfAbsent(
+                  field,
+                  order.isNumber() && order.asNumber().doubleValue() < 0
+                      ? new BsonMaxKey()
+                      : new BsonMinKey()));
       return key;
     }
   }

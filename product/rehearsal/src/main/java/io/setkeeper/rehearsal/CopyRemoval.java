@@ -186,11 +186,10 @@ record CopyRemoval(Kube kube, CopyPlace place, List<String> statefulSets) {
     return Fields.optional(pvc, "spec", "volumeName")
         .flatMap(it -> kube.findIfAllowed(Kind.PERSISTENT_VOLUME, it))
         .map(it -> Json.text(it, "spec", "persistentVolumeReclaimPolicy"))
-        .or(
-            () ->
-                Fields.optional(pvc, "spec", "storageClassName")
-                    .flatMap(it -> kube.findIfAllowed(Kind.STORAGE_CLASS, it))
-                    .map(it -> Json.text(it, "reclaimPolicy")))
+        .or(() ->
+            Fields.optional(pvc, "spec", "storageClassName")
+                .flatMap(it -> kube.findIfAllowed(Kind.STORAGE_CLASS, it))
+                .map(it -> Json.text(it, "reclaimPolicy")))
         .equals(Optional.of("Retain"));
   }
 

@@ -62,9 +62,8 @@ final class CopyRestore {
   static List<RestoreState> unfinished(Kube kube, CopyPlace place) {
     return new RestoreStore(kube)
         .in(place.namespace()).stream()
-            .filter(
-                it ->
-                    new CopyPlace(it.namespace(), it.sourceNamespace(), it.source()).equals(place))
+            .filter(it ->
+                new CopyPlace(it.namespace(), it.sourceNamespace(), it.source()).equals(place))
             .filter(RestoreState::belongsToRehearsal)
             .toList();
   }
@@ -122,13 +121,12 @@ final class CopyRestore {
         .forEach(it -> progress.println(wording().of(it)));
     RestoreProcedure restore =
         started()
-            .map(
-                it ->
-                    RestoreProcedure.resume(
-                        it,
-                        source.stored().request(),
-                        request.invocation(),
-                        Clock.system(ZoneId.systemDefault())))
+            .map(it ->
+                RestoreProcedure.resume(
+                    it,
+                    source.stored().request(),
+                    request.invocation(),
+                    Clock.system(ZoneId.systemDefault())))
             .orElseGet(() -> newRestore(Optional.of(at.kube())));
     try (Operation operation = new Operation(() -> new Watched<>(restore, this::checkPods))) {
       driver.run(operation, wording(), RestoreProcedure.POLL_INTERVAL);
@@ -152,10 +150,8 @@ final class CopyRestore {
     CopyPlace place = source.place();
     at.kube().list(Kind.CONFIG_MAP, place.namespace()).stream()
         .filter(restored.state()::owns)
-        .forEach(
-            it ->
-                at.kube()
-                    .patch(place.ref(Kind.CONFIG_MAP, Json.name(it)), place.mark(Json.object())));
+        .forEach(it ->
+            at.kube().patch(place.ref(Kind.CONFIG_MAP, Json.name(it)), place.mark(Json.object())));
   }
 
   /** A restore waits for somebody to fix such a problem. Nobody watches a rehearsal. */
@@ -191,12 +187,11 @@ final class CopyRestore {
       return Optional.of(request.timeout());
     }
     return Optional.of(PATIENCE)
-        .filter(
-            _ ->
-                problem.is(
-                    StatusCode.POD_NOT_CREATED,
-                    StatusCode.IMAGE_PULL_FAILED,
-                    StatusCode.CONTAINER_CANNOT_RUN));
+        .filter(_ ->
+            problem.is(
+                StatusCode.POD_NOT_CREATED,
+                StatusCode.IMAGE_PULL_FAILED,
+                StatusCode.CONTAINER_CANNOT_RUN));
   }
 
   /** A procedure with a check before each step. */

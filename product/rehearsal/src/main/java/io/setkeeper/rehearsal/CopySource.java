@@ -127,10 +127,9 @@ record CopySource(
   Optional<RecoveryTime> recovery() {
     List<RecoveryTime> reported =
         original.stream()
-            .flatMap(
-                it ->
-                    it.replicaSets().stream()
-                        .map(set -> SetBackups.report(set.pods(it.kube()).stream())))
+            .flatMap(it ->
+                it.replicaSets().stream()
+                    .map(set -> SetBackups.report(set.pods(it.kube()).stream())))
             .flatMap(it -> it.recovery().stream())
             .toList();
     return (reported.isEmpty()

@@ -229,12 +229,10 @@ record CopySourceReader(
   private Optional<MongoDeployment> find(StoredDeployment stored) {
     KubeSession home = new KubeSession(at.kube(), at.runtime(), stored.originalNamespace());
     try {
-      return Kube.ifAllowed(
-          () ->
-              DeploymentSelector.read(home)
-                  .deployment(
-                      DeploymentSelector.Name.parse(
-                          Optional.of(reference(stored)), Optional.empty())));
+      return Kube.ifAllowed(() ->
+          DeploymentSelector.read(home)
+              .deployment(
+                  DeploymentSelector.Name.parse(Optional.of(reference(stored)), Optional.empty())));
     } catch (CommandException runsElsewhere) {
       return Optional.empty();
     }
@@ -346,10 +344,9 @@ record CopySourceReader(
             .map(it -> place.ref(Kind.SECRET, it));
     List<String> foreign =
         Stream.concat(planned, connections)
-            .filter(
-                it ->
-                    it.type() == Kind.NETWORK_POLICY
-                        || (it.type() == Kind.SECRET && credentials.contains(it.name())))
+            .filter(it ->
+                it.type() == Kind.NETWORK_POLICY
+                    || (it.type() == Kind.SECRET && credentials.contains(it.name())))
             .map(it -> place.ref(it.type(), it.name()))
             .distinct()
             .filter(ref -> at.kube().find(ref).filter(it -> !place.owns(it)).isPresent())

@@ -76,13 +76,12 @@ final class DataSteps {
   /** The first declared user, with a password that only this command knows. */
   private static Optional<Credentials> admitApplication(RunningCopy copy, CopyClient client) {
     return firstUser(copy)
-        .map(
-            it ->
-                new Credentials(
-                    it.name(),
-                    new UserPasswords(client.client()).replace(it),
-                    it.database(),
-                    Optional.empty()));
+        .map(it ->
+            new Credentials(
+                it.name(),
+                new UserPasswords(client.client()).replace(it),
+                it.database(),
+                Optional.empty()));
   }
 
   /** The command's output goes to standard error, because the report may be JSON. */

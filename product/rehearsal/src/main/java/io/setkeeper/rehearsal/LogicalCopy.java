@@ -55,14 +55,13 @@ record LogicalCopy(Supplier<RunningCopy> copy, Map<String, Integer> sizes, Objec
 
   /** Notes the old volumes. The caller stores them before it replaces them. */
   void begin(Map<MongoSet, CopyClient> sets) {
-    sets.forEach(
-        (set, client) -> {
-          // An initial sync copies the source's last oplog entry, so that must have no data.
-          Document note = new Document("msg", "scrubbed");
-          var _ = client.admin(new Document("appendOplogNote", 1).append("data", note));
-          long at = new CopyOplog(client.client()).newest().getValue();
-          Json.with(json, SCRUBBED_AT).put(set.name(), at);
-        });
+    sets.forEach((set, client) -> {
+      // An initial sync copies the source's last oplog entry, so that must have no data.
+      Document note = new Document("msg", "scrubbed");
+      var _ = client.admin(new Document("appendOplogNote", 1).append("data", note));
+      long at = new CopyOplog(client.client()).newest().getValue();
+      Json.with(json, SCRUBBED_AT).put(set.name(), at);
+    });
     CopyRemoval objects = objects(copy.get());
     objects.retainedVolumes().forEach(json.putArray(RETAINED)::add);
     ArrayNode old = json.putArray(OLD);

@@ -71,13 +71,12 @@ record OperationSteps(RunningCopy copy, OperationDriver driver) {
 
   private boolean isStatic(JsonNode template) {
     return PvcStorageClasses.of(template)
-        .filter(
-            name ->
-                name.isEmpty()
-                    || copy.kube()
-                        .findIfAllowed(Kind.STORAGE_CLASS, name)
-                        .filter(StorageClasses::isStatic)
-                        .isPresent())
+        .filter(name ->
+            name.isEmpty()
+                || copy.kube()
+                    .findIfAllowed(Kind.STORAGE_CLASS, name)
+                    .filter(StorageClasses::isStatic)
+                    .isPresent())
         .isPresent();
   }
 

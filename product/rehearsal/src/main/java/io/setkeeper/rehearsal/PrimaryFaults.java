@@ -22,31 +22,29 @@ record PrimaryFaults(RunningCopy copy) {
   private static final int EXEC_SECONDS = 60;
 
   StepReport deletePod() throws InterruptedException {
-    return underWrites(
-        (pod, _) -> {
-          Ref ref = copy.place().ref(Kind.POD, pod.name());
-          copy.kube().delete(ref, pod.tree());
-          copy.await(
-              ref + " is not replaced",
-              () ->
-                  copy.kube()
-                      .find(ref)
-                      .filter(it -> !Json.uid(it).equals(Json.uid(pod.tree())))
-                      .isPresent());
-        });
+    return underWrites((pod, _) -> {
+      Ref ref = copy.place().ref(Kind.POD, pod.name());
+      copy.kube().delete(ref, pod.tree());
+      copy.await(
+          ref + " is not replaced",
+          () ->
+              copy.kube()
+                  .find(ref)
+                  .filter(it -> !Json.uid(it).equals(Json.uid(pod.tree())))
+                  .isPresent());
+    });
   }
 
   StepReport crash() throws InterruptedException {
-    return underWrites(
-        (pod, status) -> {
-          if (copy.isLocal()) {
-            killProcess(pod, status);
-          } else {
-            killInContainer(pod);
-          }
-          Ref ref = copy.place().ref(Kind.POD, pod.name());
-          copy.await("mongod in %s is not restarted".formatted(ref), () -> hasRestarted(pod));
-        });
+    return underWrites((pod, status) -> {
+      if (copy.isLocal()) {
+        killProcess(pod, status);
+      } else {
+        killInContainer(pod);
+      }
+      Ref ref = copy.place().ref(Kind.POD, pod.name());
+      copy.await("mongod in %s is not restarted".formatted(ref), () -> hasRestarted(pod));
+    });
   }
 
   private interface Fault {

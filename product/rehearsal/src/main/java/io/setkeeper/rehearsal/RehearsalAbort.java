@@ -80,11 +80,10 @@ public record RehearsalAbort(
         into.isPresent()
             ? RehearsalState.in(at.kube(), into.get())
             : Kube.ifAllowed(() -> RehearsalState.in(at.kube(), ""))
-                .orElseThrow(
-                    () ->
-                        new CommandException(
-                            "You may not search all namespaces for the copy",
-                            "Name its namespace: --into NAMESPACE"));
+                .orElseThrow(() ->
+                    new CommandException(
+                        "You may not search all namespaces for the copy",
+                        "Name its namespace: --into NAMESPACE"));
     List<RehearsalState> meant =
         all.stream()
             .filter(it -> sourceNamespace.map(it.place().sourceNamespace()::equals).orElse(true))

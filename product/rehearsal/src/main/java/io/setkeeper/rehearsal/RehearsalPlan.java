@@ -75,10 +75,8 @@ public final class RehearsalPlan {
                 .filter(_ -> part.dataVolume().equals(Optional.of(Json.name(template))));
         Quantity size =
             chosen
-                .or(
-                    () ->
-                        Quantity.parse(
-                            Json.text(template, "spec", "resources", "requests", "storage")))
+                .or(() ->
+                    Quantity.parse(Json.text(template, "spec", "resources", "requests", "storage")))
                 .orElse(Quantity.NONE);
         sizes.addAll(Collections.nCopies(source.pods(part), size.bytes()));
       }

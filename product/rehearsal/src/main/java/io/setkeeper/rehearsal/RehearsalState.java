@@ -78,16 +78,15 @@ final class RehearsalState {
     }
     return parse(kube, found.get())
         .filter(it -> it.place().equals(place))
-        .orElseThrow(
-            () ->
-                new CommandException(
-                    "%s in namespace %s is not that of a rehearsal of %s from namespace %s, or is from a later version of Setkeeper"
-                        .formatted(
-                            place.stateRef(),
-                            place.namespace(),
-                            place.source(),
-                            place.sourceNamespace()),
-                    "Choose another namespace: --into NAMESPACE"));
+        .orElseThrow(() ->
+            new CommandException(
+                "%s in namespace %s is not that of a rehearsal of %s from namespace %s, or is from a later version of Setkeeper"
+                    .formatted(
+                        place.stateRef(),
+                        place.namespace(),
+                        place.source(),
+                        place.sourceNamespace()),
+                "Choose another namespace: --into NAMESPACE"));
   }
 
   /** The states in a namespace, or in all if that is empty. */
@@ -102,11 +101,10 @@ final class RehearsalState {
     return RestoreState.parse(Json.text(map, "data", KEY), ObjectNode.class)
         .filter(_ -> FORMAT.equals(Meta.labels(map).get(Labels.REHEARSAL_STATE)))
         .map(it -> new RehearsalState(kube, it, Optional.of(map)))
-        .filter(
-            it ->
-                it.place()
-                    .stateRef()
-                    .equals(Ref.to(Kind.CONFIG_MAP, Json.namespace(map), Json.name(map))));
+        .filter(it ->
+            it.place()
+                .stateRef()
+                .equals(Ref.to(Kind.CONFIG_MAP, Json.namespace(map), Json.name(map))));
   }
 
   CopyPlace place() {
@@ -230,17 +228,15 @@ final class RehearsalState {
   /** Returns the ConfigMap, if no other command has taken the rehearsal over. */
   ObjectNode checkOwn() {
     return kube.find(place().stateRef())
-        .filter(
-            map ->
-                parse(kube, map)
-                    .filter(it -> it.json.path(PROCESS).equals(json.path(PROCESS)))
-                    .isPresent())
-        .orElseThrow(
-            () ->
-                new CommandException(
-                    "Another command has resumed or aborted the rehearsal in namespace "
-                        + place().namespace(),
-                    "Run only one command for a copy at a time"));
+        .filter(map ->
+            parse(kube, map)
+                .filter(it -> it.json.path(PROCESS).equals(json.path(PROCESS)))
+                .isPresent())
+        .orElseThrow(() ->
+            new CommandException(
+                "Another command has resumed or aborted the rehearsal in namespace "
+                    + place().namespace(),
+                "Run only one command for a copy at a time"));
   }
 
   void delete() {

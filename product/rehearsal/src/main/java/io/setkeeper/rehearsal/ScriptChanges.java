@@ -45,14 +45,16 @@ record ScriptChanges(ObjectNode json) {
       Stream.of(
               """
               {$project: {ts: 1, entry: {$cond: [
-                {$and: [{$eq: ['$op', 'c']}, {$isArray: '$o.applyOps'}, {$not: '$fromMigrate'}]}, '$o.applyOps', ['$$ROOT']]}}}""",
+                {$and: [{$eq: ['$op', 'c']}, {$isArray: '$o.applyOps'}, {$not: '$fromMigrate'}]}, '$o.applyOps', ['$$ROOT']]}}}\
+              """,
               "{$unwind: '$entry'}",
               """
               {$group: {count: {$sum: 1}, last: {$max: '$ts'}, _id: {
                 op: {$cond: ['$entry.fromMigrate', 'n', '$entry.op']},
                 ns: '$entry.ns',
                 drop: {$cond: [{$eq: ['$entry.op', 'c']}, '$entry.o.drop', '$$REMOVE']},
-                to: {$cond: [{$and: [{$eq: ['$entry.op', 'c']}, '$entry.o.dropTarget']}, '$entry.o.to', '$$REMOVE']}}}}""")
+                to: {$cond: [{$and: [{$eq: ['$entry.op', 'c']}, '$entry.o.dropTarget']}, '$entry.o.to', '$$REMOVE']}}}}\
+              """)
           .<Bson>map(Document::parse)
           .toList();
 

@@ -26,7 +26,8 @@ class CopyIsolationTest {
              "priorityClassName": "critical", "hostNetwork": true, "hostPID": true,
              "initContainers": [{"name": "restore"}],
              "containers": [{"name": "mongo", "image": "mongo", "command": ["mongod", "--replSet", "shop"],
-                             "ports": [{"containerPort": 27017, "hostPort": 27017}]}]}}}}""");
+                             "ports": [{"containerPort": 27017, "hostPort": 27017}]}]}}}}\
+          """);
 
   private static ObjectNode isolated(ObjectNode object) {
     new CopyIsolation(PLACE).apply(object);

@@ -142,14 +142,16 @@ class RehearsalAbortTest {
             """
             {"namespace": "staging", "sourceNamespace": "shop", "source": "statefulset/shop", "command": ["rehearse"],
              "flags": {"KEPT": true, "SCRUBBED": true, "FINISHED": false}, "process": "one/1", "statefulSets": ["shop"],
-             "restoredTo": "2027-01-05T12:41:22Z", "steps": [{"step": "restore", "result": "passed", "seconds": 44}]}""");
+             "restoredTo": "2027-01-05T12:41:22Z", "steps": [{"step": "restore", "result": "passed", "seconds": 44}]}\
+            """);
     fixture.api().has(PLACE.stateRef().path(), map.toString());
     ObjectNode lease = object(Kind.LEASE, "shop-rehearsal");
     Json.with(lease, "metadata", "annotations")
         .put(
             "rehearsal.setkeeper.io/result",
             """
-            {"finished": "2027-01-05T12:00:00Z", "failed": [], "notPossible": ["crash"], "upgradedTo": "8.0", "format": 1}""");
+            {"finished": "2027-01-05T12:00:00Z", "failed": [], "notPossible": ["crash"], "upgradedTo": "8.0", "format": 1}\
+            """);
 
     RehearsalState read = RehearsalState.read(fixture.kube(), PLACE);
 

@@ -29,11 +29,10 @@ class VerdictsTest {
     return Optional.of(
         new Nodes(
             Stream.of(zones)
-                .<JsonNode>map(
-                    it ->
-                        Json.parse(
-                            "{\"metadata\": {\"labels\": {\"%s\": \"%s\"}}}"
-                                .formatted(WellKnownKeys.ZONE, it)))
+                .<JsonNode>map(it ->
+                    Json.parse(
+                        "{\"metadata\": {\"labels\": {\"%s\": \"%s\"}}}"
+                            .formatted(WellKnownKeys.ZONE, it)))
                 .toList()));
   }
 

@@ -53,12 +53,11 @@ public record Environment(Map<String, String> variables) {
         .map(Path::of)
         .filter(Path::isAbsolute)
         .or(() -> get("HOME").map(home -> Path.of(home).resolve(underHome)))
-        .orElseThrow(
-            () ->
-                new CommandException(
-                    "Neither %s nor HOME is set, so Setkeeper has no directory for its files"
-                        .formatted(variable),
-                    "Set HOME, or specify a directory with --state DIR"))
+        .orElseThrow(() ->
+            new CommandException(
+                "Neither %s nor HOME is set, so Setkeeper has no directory for its files"
+                    .formatted(variable),
+                "Set HOME, or specify a directory with --state DIR"))
         .resolve("setkeeper");
   }
 

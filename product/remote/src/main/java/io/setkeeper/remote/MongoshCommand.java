@@ -82,9 +82,8 @@ public final class MongoshCommand {
   private static String fields(JsonNode object, String before, String between, String after) {
     return object
         .propertyStream()
-        .map(
-            it ->
-                before + StringNode.valueOf(it.getKey()) + between + literal(it.getValue()) + after)
+        .map(it ->
+            before + StringNode.valueOf(it.getKey()) + between + literal(it.getValue()) + after)
         .collect(Collectors.joining(", "));
   }
 }

@@ -252,10 +252,9 @@ public record BackupSettings(Map<String, String> environment) {
       return Limit.endOf(Long.parseLong(required(RESTORE_TO)));
     }
     return Limit.parse(before)
-        .orElseThrow(
-            () ->
-                new BackupFailure(
-                    "%s=%s is not before:SECONDS,INCREMENT".formatted(RESTORE_BEFORE, before)));
+        .orElseThrow(() ->
+            new BackupFailure(
+                "%s=%s is not before:SECONDS,INCREMENT".formatted(RESTORE_BEFORE, before)));
   }
 
   public boolean isReadOnly() {

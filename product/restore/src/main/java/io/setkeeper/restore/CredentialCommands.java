@@ -76,11 +76,10 @@ public record CredentialCommands(
     List<String> steps = new ArrayList<>();
     ofMembers(steps);
     ofUsers(steps);
-    silent.forEach(
-        it ->
-            steps.add(
-                "Warning: statefulset/%s does not list its users. Replace the passwords of all of them: docs/security/rotation.md"
-                    .formatted(it)));
+    silent.forEach(it ->
+        steps.add(
+            "Warning: statefulset/%s does not list its users. Replace the passwords of all of them: docs/security/rotation.md"
+                .formatted(it)));
     ofBackups(steps);
     List<String> lines = new ArrayList<>();
     lines.add(

@@ -68,12 +68,11 @@ public record DeploymentInventory(
   /** A switch, and TLS or authentication that has settled halfway, have a warning instead. */
   private Stream<UnfinishedOperation> inStatus() {
     return operations.stream()
-        .filter(
-            it ->
-                switch (it.progress().kind()) {
-                  case EXTERNAL_CHANGE, SITE_SWITCH -> false;
-                  case TLS, AUTHENTICATION -> !it.progress().isSettled();
-                  default -> true;
-                });
+        .filter(it ->
+            switch (it.progress().kind()) {
+              case EXTERNAL_CHANGE, SITE_SWITCH -> false;
+              case TLS, AUTHENTICATION -> !it.progress().isSettled();
+              default -> true;
+            });
   }
 }

@@ -45,16 +45,14 @@ public record UnfinishedRestore(
     RuntimeTarget runtime = deployment.runtime();
     return new RestoreStore(deployment.kube())
         .of(deployment).stream()
-            .map(
-                it ->
-                    new UnfinishedRestore(
-                        it,
-                        progress(new StartedRestore(deployment.kube(), it), it.wording(runtime)),
-                        "setkeeper " + it.resumeCommand() + runtime.options(it.sourceNamespace()),
-                        abortCommand(it)
-                            .map(
-                                words ->
-                                    "setkeeper " + words + runtime.options(it.sourceNamespace()))))
+            .map(it ->
+                new UnfinishedRestore(
+                    it,
+                    progress(new StartedRestore(deployment.kube(), it), it.wording(runtime)),
+                    "setkeeper " + it.resumeCommand() + runtime.options(it.sourceNamespace()),
+                    abortCommand(it)
+                        .map(
+                            words -> "setkeeper " + words + runtime.options(it.sourceNamespace()))))
             .toList();
   }
 
@@ -75,12 +73,8 @@ public record UnfinishedRestore(
       Stream.concat(
               state.names(RestoreState.PODS).stream(),
               state.objects(Kind.POD).stream().map(Ref::name))
-          .forEach(
-              name ->
-                  restore
-                      .kube()
-                      .find(restore.ref(Kind.POD, name))
-                      .ifPresent(it -> pods.put(name, it)));
+          .forEach(name ->
+              restore.kube().find(restore.ref(Kind.POD, name)).ifPresent(it -> pods.put(name, it)));
       restore.pods().stream()
           .filter(it -> new RestoringPod(it).isRunning())
           .forEach(it -> pods.put(Json.name(it), it));

@@ -93,7 +93,8 @@ class RestoreContractTest {
            'volumeMounts': [{'name': 'data', 'mountPath': '/data/db'}]},
           {'name': 'backup', 'image': 'mongo', 'command': ['java'],
            'envFrom': [{'secretRef': {'name': 'leaked'}}],
-         'env': [{'name': 'SETKEEPER_BACKUP_OF', 'value': 'shop/db'}]}]}}}}""";
+         'env': [{'name': 'SETKEEPER_BACKUP_OF', 'value': 'shop/db'}]}]}}}}\
+      """;
   private static final String RUNNING = "'state': {'running': {}}";
   private static final String RESTARTED =
       RUNNING + ", 'restartCount': 3, 'lastState': {'terminated': {'exitCode': 137}}";
@@ -264,17 +265,15 @@ class RestoreContractTest {
             "context deadline exceeded",
             "ErrImagePull",
             "too many requests")
-        .forEach(
-            (reason, message) -> {
-              pod(
-                  "'state': {'waiting': {'reason': '%s', 'message': '%s'}}"
-                      .formatted(reason, message),
-                  "");
-              assertContinues();
-              assertThat(printed()).contains(message);
-              pod(RUNNING, "");
-              assertContinues();
-            });
+        .forEach((reason, message) -> {
+          pod(
+              "'state': {'waiting': {'reason': '%s', 'message': '%s'}}".formatted(reason, message),
+              "");
+          assertContinues();
+          assertThat(printed()).contains(message);
+          pod(RUNNING, "");
+          assertContinues();
+        });
     assertFinishes();
   }
 
@@ -421,14 +420,13 @@ class RestoreContractTest {
   /** Rejects all requests after some writes, and returns whether that has stopped the work. */
   private boolean killAfter(int writes, Runnable work) {
     AtomicInteger left = new AtomicInteger(writes);
-    api.reacting(
-        (line, _) -> {
-          if (left.get() == 0) {
-            api.failNext(401);
-          } else if (!line.matches("GET.*|.*(dryRun|accessreviews).*")) {
-            left.decrementAndGet();
-          }
-        });
+    api.reacting((line, _) -> {
+      if (left.get() == 0) {
+        api.failNext(401);
+      } else if (!line.matches("GET.*|.*(dryRun|accessreviews).*")) {
+        left.decrementAndGet();
+      }
+    });
     try {
       work.run();
     } catch (ApiException e) {
@@ -484,10 +482,9 @@ class RestoreContractTest {
     FakeObjects objects = fixture.objects();
     List<String> uids = api.stored().stream().map(objects::get).map(Json::uid).toList();
     api.stored().stream()
-        .filter(
-            it ->
-                !uids.containsAll(
-                    objects.get(it).at("/metadata/ownerReferences").findValuesAsString("uid")))
+        .filter(it ->
+            !uids.containsAll(
+                objects.get(it).at("/metadata/ownerReferences").findValuesAsString("uid")))
         .forEach(objects::remove);
   }
 

@@ -58,10 +58,8 @@ public final class Assessment {
         Stream.concat(
                 conditions(snapshot),
                 seen.stream()
-                    .flatMap(
-                        in ->
-                            issues(snapshot, in, needed(snapshot, in, members), pods, policy)
-                                .stream()))
+                    .flatMap(in ->
+                        issues(snapshot, in, needed(snapshot, in, members), pods, policy).stream()))
             .toList(),
         primary,
         seen.map(in -> in.config().version()),
@@ -133,11 +131,10 @@ public final class Assessment {
         snapshot
             .pod(member.host())
             .map(pod -> snapshot.mongod(pod.name()))
-            .flatMap(
-                mongod ->
-                    mongod instanceof Mongod.InSet in && in.selfId() == member.id()
-                        ? Optional.of(in.applied())
-                        : Optional.empty());
+            .flatMap(mongod ->
+                mongod instanceof Mongod.InSet in && in.selfId() == member.id()
+                    ? Optional.of(in.applied())
+                    : Optional.empty());
     return Stream.of(peer.filter(PeerView::healthy).map(PeerView::applied), itself)
         .flatMap(Optional::stream)
         .filter(applied -> !applied.isNone())
@@ -147,11 +144,10 @@ public final class Assessment {
   private static List<SetStatus.PodProcess> processes(
       List<PodInfo> pods, ToLongFunction<Long> rss) {
     return pods.stream()
-        .flatMap(
-            pod ->
-                pod.containers().stream()
-                    .filter(container -> container.pid().isPresent())
-                    .map(container -> process(pod, container, rss)))
+        .flatMap(pod ->
+            pod.containers().stream()
+                .filter(container -> container.pid().isPresent())
+                .map(container -> process(pod, container, rss)))
         .toList();
   }
 
@@ -209,13 +205,12 @@ public final class Assessment {
    */
   private static Stream<Issue> conditions(Snapshot snapshot) {
     return snapshot.pods().stream()
-        .flatMap(
-            pod ->
-                pod.condition().stream()
-                    .map(MemberCondition::kind)
-                    .filter(it -> it != MemberCondition.Kind.DISK_SLOW)
-                    .filter(it -> it != MemberCondition.Kind.DISK_SATURATED)
-                    .map(it -> new Issue(pod.name(), "is impaired: " + it.cause())));
+        .flatMap(pod ->
+            pod.condition().stream()
+                .map(MemberCondition::kind)
+                .filter(it -> it != MemberCondition.Kind.DISK_SLOW)
+                .filter(it -> it != MemberCondition.Kind.DISK_SATURATED)
+                .map(it -> new Issue(pod.name(), "is impaired: " + it.cause())));
   }
 
   /** The intended lag of a member in seconds. */

@@ -68,13 +68,12 @@ public record BackupFaults(BackupReport report, List<Pod> pods, int replicas, In
     List<Diagnostic> all = new ArrayList<>();
     report
         .loss()
-        .ifPresent(
-            it ->
-                all.add(
-                    StatusCode.BACKUP_LOST.warning(
-                        it.text(report),
-                        "Find out what deleted them (docs/operate/troubleshooting.md#backups-have-disappeared). Old backups are kept until you acknowledge the loss: "
-                            + backupNow.replace("backup now", "backup acknowledge"))));
+        .ifPresent(it ->
+            all.add(
+                StatusCode.BACKUP_LOST.warning(
+                    it.text(report),
+                    "Find out what deleted them (docs/operate/troubleshooting.md#backups-have-disappeared). Old backups are kept until you acknowledge the loss: "
+                        + backupNow.replace("backup now", "backup acknowledge"))));
     report
         .restoreTest()
         .map(RestoreTestResult::fault)
@@ -120,12 +119,11 @@ public record BackupFaults(BackupReport report, List<Pod> pods, int replicas, In
         .second()
         .map(SecondReport::fault)
         .filter(it -> !it.isEmpty())
-        .ifPresent(
-            it ->
-                all.add(
-                    StatusCode.SECOND_REPOSITORY_FAILED.warning(
-                        "the second repository has a problem: " + it,
-                        "Check its storage and its Secret, which the pods read when they start (docs/backup/repositories.md).")));
+        .ifPresent(it ->
+            all.add(
+                StatusCode.SECOND_REPOSITORY_FAILED.warning(
+                    "the second repository has a problem: " + it,
+                    "Check its storage and its Secret, which the pods read when they start (docs/backup/repositories.md).")));
     for (HeldRetention held : report.heldRetentions()) {
       all.add(
           StatusCode.BACKUP_RETENTION_HELD.warning(
@@ -163,10 +161,9 @@ public record BackupFaults(BackupReport report, List<Pod> pods, int replicas, In
             && BackupSource.toCopy(in, BackupSource.foreignByName(in)).isEmpty();
     return SpareMember.missingIn(statefulSet)
         .filter(_ -> hasNone && !report.trouble().endsWith(BackupReport.NO_SPARE_MEMBER))
-        .map(
-            remedy ->
-                StatusCode.BACKUP_IMPOSSIBLE.warning(
-                    "the set has no member to spare, so it can take no base backup", remedy));
+        .map(remedy ->
+            StatusCode.BACKUP_IMPOSSIBLE.warning(
+                "the set has no member to spare, so it can take no base backup", remedy));
   }
 
   private static Diagnostic damaged(String repository, Integrity.Damage damage, String backupNow) {

@@ -72,10 +72,9 @@ final class ClusterConnections implements PodTransport, AutoCloseable {
       routers =
           cluster.parts().stream()
               .findFirst()
-              .map(
-                  it ->
-                      Access.using(
-                          () -> SetReader.open(kube, runtime, it.set(), access.apply(it.set()))));
+              .map(it ->
+                  Access.using(
+                      () -> SetReader.open(kube, runtime, it.set(), access.apply(it.set()))));
     }
     return routers;
   }

@@ -56,12 +56,11 @@ public final class ClusterJson {
     json.putArray("open").addAll(warnings.open().stream().map(MissingSafeguards::json).toList());
     status
         .backups()
-        .ifPresent(
-            it ->
-                json.set(
-                    "backup",
-                    StatusJson.restorable(
-                        it.windows().reversed().stream().findFirst(), it.restoreTest())));
+        .ifPresent(it ->
+            json.set(
+                "backup",
+                StatusJson.restorable(
+                    it.windows().reversed().stream().findFirst(), it.restoreTest())));
     status
         .recovery()
         .filter(_ -> json.has("backup"))
@@ -114,12 +113,10 @@ public final class ClusterJson {
     shard
         .listed()
         .flatMap(Shard::remaining)
-        .ifPresent(
-            left -> {
-              ObjectNode remaining =
-                  json.putObject("remaining").put("jumboChunks", left.jumboChunks());
-              left.collections().first().forEach(remaining.putArray("collections")::add);
-            });
+        .ifPresent(left -> {
+          ObjectNode remaining = json.putObject("remaining").put("jumboChunks", left.jumboChunks());
+          left.collections().first().forEach(remaining.putArray("collections")::add);
+        });
     return json.set("next", decision(shard.next()));
   }
 

@@ -84,10 +84,9 @@ record ClusterProblems(Routing routing) {
         .filter(_ -> routing.hold().isEmpty())
         .filter(
             it -> report.state(it) == ShardState.JOINING || report.state(it) == ShardState.UNKNOWN)
-        .map(
-            it ->
-                StatusCode.SHARD_NOT_ADDED.error(
-                    "statefulset/" + it, "it has not been added as a shard yet", remedy));
+        .map(it ->
+            StatusCode.SHARD_NOT_ADDED.error(
+                "statefulset/" + it, "it has not been added as a shard yet", remedy));
   }
 
   /** The problem of config servers without a primary. */
@@ -112,14 +111,13 @@ record ClusterProblems(Routing routing) {
 
   private String startRouters() {
     return routing.cluster().parts(ClusterRole.ROUTER).stream()
-        .map(
-            it ->
-                "Start %s: setkeeper scale statefulset/%s --replicas=%d%s"
-                    .formatted(
-                        it.name(),
-                        it.name(),
-                        StoppedSets.appliedReplicas(it.statefulSet()).orElse(2),
-                        routing.options()))
+        .map(it ->
+            "Start %s: setkeeper scale statefulset/%s --replicas=%d%s"
+                .formatted(
+                    it.name(),
+                    it.name(),
+                    StoppedSets.appliedReplicas(it.statefulSet()).orElse(2),
+                    routing.options()))
         .reduce("%s\n%s"::formatted)
         .orElse(apply("the routers' StatefulSet"));
   }

@@ -77,11 +77,10 @@ public record ClusterStatus(
   /** The warnings about the backups of its replica sets. */
   public List<Diagnostic> backupWarnings() {
     return needed()
-        .flatMap(
-            set ->
-                set.status().backup().stream()
-                    .flatMap(it -> it.warnings().stream())
-                    .map(it -> it.withCause(set.name() + ": " + it.cause())))
+        .flatMap(set ->
+            set.status().backup().stream()
+                .flatMap(it -> it.warnings().stream())
+                .map(it -> it.withCause(set.name() + ": " + it.cause())))
         .toList();
   }
 
@@ -236,15 +235,14 @@ public record ClusterStatus(
     }
     List<String> unconfirmed =
         needed()
-            .flatMap(
-                set ->
-                    set
-                        .status()
-                        .backup()
-                        .map(BackupStatus::report)
-                        .filter(it -> ReportText.isUnconfirmed(it, at))
-                        .map(it -> new ReportText(at, zone).unconfirmed(set.name(), it))
-                        .stream())
+            .flatMap(set ->
+                set
+                    .status()
+                    .backup()
+                    .map(BackupStatus::report)
+                    .filter(it -> ReportText.isUnconfirmed(it, at))
+                    .map(it -> new ReportText(at, zone).unconfirmed(set.name(), it))
+                    .stream())
             .toList();
     if (!unconfirmed.isEmpty()) {
       return Optional.of(String.join(" ", unconfirmed));
@@ -283,9 +281,8 @@ public record ClusterStatus(
     return config().filter(it -> !it.state().pods().isEmpty()).isEmpty()
         || backups.stream()
             .flatMap(it -> it.topology().shardsAt(Topology.OPEN).stream())
-            .anyMatch(
-                shard ->
-                    set(shard.statefulSet()).filter(it -> !it.state().pods().isEmpty()).isEmpty());
+            .anyMatch(shard ->
+                set(shard.statefulSet()).filter(it -> !it.state().pods().isEmpty()).isEmpty());
   }
 
   /** The sets that count for its health. */

@@ -227,10 +227,9 @@ public final class ClusterStatusReader implements DeploymentReader {
       List<JsonNode> pods) {
     List<Diagnostic> found =
         cluster.routers().stream()
-            .filter(
-                set ->
-                    routers.stream().filter(it -> it.serves() && set.owns(it.pod().name())).count()
-                        < set.replicas())
+            .filter(set ->
+                routers.stream().filter(it -> it.serves() && set.owns(it.pod().name())).count()
+                    < set.replicas())
             .flatMap(set -> SetObjects.read(kube, set.namespace(), set.name()).stream())
             .flatMap(set -> problems.of(set, clock.instant()).stream())
             .toList();

@@ -55,14 +55,10 @@ public final class Redaction {
   private static JsonNode of(JsonNode tree, boolean quotes, Optional<String> password) {
     if (tree.isObject()) {
       ObjectNode copy = Json.object();
-      tree.forEachEntry(
-          (name, value) ->
-              copy.set(
-                  name,
-                  of(
-                      value,
-                      QUOTING.contains(name) || (quotes && !name.equals("command")),
-                      password)));
+      tree.forEachEntry((name, value) ->
+          copy.set(
+              name,
+              of(value, QUOTING.contains(name) || (quotes && !name.equals("command")), password)));
       return copy;
     }
     if (tree.isArray()) {

@@ -71,11 +71,10 @@ final class ReportedMembers implements MemberSource {
     for (Pod pod : view.pods()) {
       Optional.ofNullable(unexpired.get(pod.name()))
           .filter(it -> pod.running() && pod.placement().unreportedSince().isEmpty())
-          .filter(
-              it ->
-                  it.mongodSince()
-                      .map(Instant::getEpochSecond)
-                      .equals(pod.mongod().map(run -> run.since().getEpochSecond())))
+          .filter(it ->
+              it.mongodSince()
+                  .map(Instant::getEpochSecond)
+                  .equals(pod.mongod().map(run -> run.since().getEpochSecond())))
           .ifPresent(it -> reports.put(pod.name(), it));
     }
     List<MemberReport> all = List.copyOf(reports.values());
@@ -179,12 +178,11 @@ final class ReportedMembers implements MemberSource {
     return objects.pods().stream()
         .filter(_ -> reports.values().stream().noneMatch(ReportedMembers::isPrimary))
         .filter(it -> new PodObject(it).isReady() && !reports.containsKey(Json.name(it)))
-        .map(
-            it ->
-                StatusCode.REPORT_MISSING.error(
-                    "pod/" + Json.name(it),
-                    NO_REPORT + ", and you may not query its mongod, so its state is unknown",
-                    "If this persists, check that the sidecar's image is current, and that the sidecar reaches the API server. Or ask for more permissions: docs/security/roles.md"));
+        .map(it ->
+            StatusCode.REPORT_MISSING.error(
+                "pod/" + Json.name(it),
+                NO_REPORT + ", and you may not query its mongod, so its state is unknown",
+                "If this persists, check that the sidecar's image is current, and that the sidecar reaches the API server. Or ask for more permissions: docs/security/roles.md"));
   }
 
   @Override

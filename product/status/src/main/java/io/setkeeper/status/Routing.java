@@ -119,10 +119,9 @@ public record Routing(
   Stream<String> routerIssuesBeside(List<Diagnostic> problems) {
     return Stream.concat(
         routers.stream()
-            .filter(
-                it ->
-                    (it.pod().isReady() && it.failure().isEmpty())
-                        || !Symptoms.isExplained(it.pod().name(), List.of(it.pod()), problems))
+            .filter(it ->
+                (it.pod().isReady() && it.failure().isEmpty())
+                    || !Symptoms.isExplained(it.pod().name(), List.of(it.pod()), problems))
             .flatMap(it -> it.issue().stream()),
         Stream.of(
                 "%d of %s have a pod"

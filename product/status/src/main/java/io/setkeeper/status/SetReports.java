@@ -121,16 +121,13 @@ public record SetReports(Kube kube, RuntimeTarget runtime, MongoSet set, Instant
     Optional<MongodSpec> mongod = spec.server().filter(MongodSpec::showsAllOptions);
     boolean isPrimary = new PodObject(pod).label(Labels.ROLE).equals("primary");
     return mongod
-        .flatMap(
-            _ ->
-                ReportClient.request(
-                    kube, pod, Target.credentialsToCheck(spec, objects, isPrimary)))
+        .flatMap(_ ->
+            ReportClient.request(kube, pod, Target.credentialsToCheck(spec, objects, isPrimary)))
         .filter(it -> ReportedMembers.isPrimary(it) == isPrimary)
         .filter(it -> it.details().version().isPresent())
-        .filter(
-            it ->
-                it.details().certificate().isPresent()
-                    || !mongod.orElseThrow().tlsMode().connectsWithTls());
+        .filter(it ->
+            it.details().certificate().isPresent()
+                || !mongod.orElseThrow().tlsMode().connectsWithTls());
   }
 
   /** The set as the reports on these pods show it. It sends no request. */

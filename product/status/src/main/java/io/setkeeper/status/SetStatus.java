@@ -128,10 +128,8 @@ public record SetStatus(
     return diagnosis.stream().anyMatch(it -> it.is(StatusCode.PASSWORD_REJECTED))
         ? withUsers(
             users.stream()
-                .map(
-                    it ->
-                        it.unconfirmed(
-                            "not confirmed while MongoDB rejects the sidecar's password"))
+                .map(it ->
+                    it.unconfirmed("not confirmed while MongoDB rejects the sidecar's password"))
                 .toList())
         : this;
   }
@@ -154,10 +152,9 @@ public record SetStatus(
   boolean isSyncing(String pod) {
     return syncs.stream().anyMatch(it -> it.pod().equals(pod))
         || members.stream()
-            .anyMatch(
-                it ->
-                    it.pod().equals(Optional.of(pod))
-                        && MemberState.of(it.state()) == MemberState.STARTUP2);
+            .anyMatch(it ->
+                it.pod().equals(Optional.of(pod))
+                    && MemberState.of(it.state()) == MemberState.STARTUP2);
   }
 
   public boolean isSeeding(String pod) {
@@ -229,10 +226,8 @@ public record SetStatus(
   /** Whether the volume of a pod's mongod is full. */
   public boolean isDiskFull(String pod) {
     return problems.stream()
-        .anyMatch(
-            it ->
-                it.is(StatusCode.DISK_FULL, ExitReason.DISK_FULL)
-                    && it.object().equals("pod/" + pod));
+        .anyMatch(it ->
+            it.is(StatusCode.DISK_FULL, ExitReason.DISK_FULL) && it.object().equals("pod/" + pod));
   }
 
   /** The members that are provably too stale or damaged. */

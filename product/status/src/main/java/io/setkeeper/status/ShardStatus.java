@@ -38,14 +38,13 @@ public record ShardStatus(
         snapshot.known().stream()
             .flatMap(it -> it.shards().stream())
             .filter(it -> snapshot.layout().partOf(it).isEmpty())
-            .map(
-                it ->
-                    new ShardStatus(
-                        it.name(),
-                        Optional.empty(),
-                        "missing",
-                        Optional.of(it),
-                        ClusterReconciler.decide(snapshot, it.name())));
+            .map(it ->
+                new ShardStatus(
+                    it.name(),
+                    Optional.empty(),
+                    "missing",
+                    Optional.of(it),
+                    ClusterReconciler.decide(snapshot, it.name())));
     return Stream.concat(running, missing).toList();
   }
 

@@ -119,13 +119,12 @@ public final class StatusJson {
     json.put("snapshotFault", report.snapshotFault());
     report
         .second()
-        .ifPresent(
-            it ->
-                json.putObject("second")
-                    .put("repository", it.address())
-                    .put("pending", it.pending())
-                    .put("fault", it.fault())
-                    .setAll(restorable(it.window(), Optional.empty()).retain("restorable")));
+        .ifPresent(it ->
+            json.putObject("second")
+                .put("repository", it.address())
+                .put("pending", it.pending())
+                .put("fault", it.fault())
+                .setAll(restorable(it.window(), Optional.empty()).retain("restorable")));
     report.recovery().ifPresent(it -> json.set("recovery", recovery(it)));
     report.integrity().ifPresent(it -> json.set("integrity", integrity(it, report.at())));
     json.put("seen", report.seen().map(Instant::getEpochSecond).orElse(null));

@@ -90,9 +90,9 @@ class MigratingSetTest {
         PodInfo.of(
                 Json.parse(
                     """
-        {"metadata": {"annotations": {"setkeeper.io/decision-kind": "refuse", "setkeeper.io/rule": "lasting-names",
-          "setkeeper.io/decision": "Changing nothing", "setkeeper.io/reason": "the names are unknown"}}}
-        """))
+                    {"metadata": {"annotations": {"setkeeper.io/decision-kind": "refuse", "setkeeper.io/rule": "lasting-names",
+                      "setkeeper.io/decision": "Changing nothing", "setkeeper.io/reason": "the names are unknown"}}}
+                    """))
             .decision();
 
     assertThat(text(status(mongod(FOLLOWING, MemberState.PRIMARY, MemberState.SECONDARY))))

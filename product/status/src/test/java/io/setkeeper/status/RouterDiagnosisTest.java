@@ -69,10 +69,8 @@ class RouterDiagnosisTest {
               () -> diagnose(ServerSocketFactory.getDefault(), "--keyFile=/key", outdated, true)));
       READINGS.put(
           "secret",
-          threads.submit(
-              () ->
-                  diagnose(
-                      OWN.server(OWN.issue("db", HOST), false), TLS, MongodAccess.OPEN, false)));
+          threads.submit(() ->
+              diagnose(OWN.server(OWN.issue("db", HOST), false), TLS, MongodAccess.OPEN, false)));
     }
   }
 

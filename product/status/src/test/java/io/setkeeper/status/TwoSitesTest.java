@@ -97,9 +97,9 @@ class TwoSitesTest {
         .isEqualTo(
             Json.parse(
                 """
-        {"role": "standby", "state": "replicating", "lagSeconds": 3, "dataTime": 1767268797, "warnings": [],
-         "members": [{"host": "db-0.db.other.svc.cluster.local:27017", "state": "PRIMARY", "votes": 1, "lagSeconds": 0}]}
-        """));
+                {"role": "standby", "state": "replicating", "lagSeconds": 3, "dataTime": 1767268797, "warnings": [],
+                 "members": [{"host": "db-0.db.other.svc.cluster.local:27017", "state": "PRIMARY", "votes": 1, "lagSeconds": 0}]}
+                """));
   }
 
   @Test

@@ -71,11 +71,10 @@ public final class ConnectionLimit {
       var _ =
           pending
               .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
-              .exceptionally(
-                  _ -> {
-                    disconnect();
-                    return false;
-                  });
+              .exceptionally(_ -> {
+                disconnect();
+                return false;
+              });
       return !pending.isDone();
     }
 

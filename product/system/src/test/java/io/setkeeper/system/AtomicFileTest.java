@@ -17,14 +17,13 @@ class AtomicFileTest {
   void aWriteThatFailsLeavesTheOldContent() throws IOException {
     Path file = Files.writeString(directory.resolve("a"), "old");
 
-    assertThatThrownBy(
-            () ->
-                AtomicFile.replace(
-                    file,
-                    temporary -> {
-                      Files.writeString(temporary, "ne");
-                      throw new IOException("the disk is full");
-                    }))
+    assertThatThrownBy(() ->
+            AtomicFile.replace(
+                file,
+                temporary -> {
+                  Files.writeString(temporary, "ne");
+                  throw new IOException("the disk is full");
+                }))
         .hasMessage("the disk is full");
     assertThat(file).hasContent("old");
   }

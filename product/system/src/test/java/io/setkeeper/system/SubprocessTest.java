@@ -51,12 +51,11 @@ class SubprocessTest {
     assertThatThrownBy(run::run)
         .isInstanceOf(IOException.class)
         .hasMessageContaining(missing)
-        .satisfies(
-            e -> {
-              for (Throwable cause = e; cause != null; cause = cause.getCause()) {
-                assertThat(cause).hasMessageNotContaining("hunter2");
-              }
-            });
+        .satisfies(e -> {
+          for (Throwable cause = e; cause != null; cause = cause.getCause()) {
+            assertThat(cause).hasMessageNotContaining("hunter2");
+          }
+        });
   }
 
   @Test

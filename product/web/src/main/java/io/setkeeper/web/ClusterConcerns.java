@@ -42,16 +42,14 @@ record ClusterConcerns(ClusterStatus status) {
     List<String> named = status.problems().stream().map(Diagnostic::object).toList();
     return status
         .needed()
-        .filter(
-            it ->
-                !it.status().healthy()
-                    && !it.status().onlySeeds()
-                    && it.status().problems().isEmpty()
-                    && !named.contains("statefulset/" + it.name()))
-        .map(
-            it ->
-                Concerns.unhealthy(
-                    it.state(), it.name() + ": ", status.routing().command("explain", it.name())));
+        .filter(it ->
+            !it.status().healthy()
+                && !it.status().onlySeeds()
+                && it.status().problems().isEmpty()
+                && !named.contains("statefulset/" + it.name()))
+        .map(it ->
+            Concerns.unhealthy(
+                it.state(), it.name() + ": ", status.routing().command("explain", it.name())));
   }
 
   private Stream<Diagnostic> ofRouters() {
@@ -67,11 +65,10 @@ record ClusterConcerns(ClusterStatus status) {
         status.routers().stream()
             .filter(it -> !it.serves())
             .findFirst()
-            .map(
-                it ->
-                    "If this persists, read the router's log: setkeeper logs "
-                        + it.pod().name()
-                        + routing.options())
+            .map(it ->
+                "If this persists, read the router's log: setkeeper logs "
+                    + it.pod().name()
+                    + routing.options())
             .orElse("Wait for the StatefulSet to create the remaining pods");
     return Stream.of(StatusCode.ROUTER_UNAVAILABLE.error(String.join("\n", issues), remedy));
   }

@@ -37,9 +37,8 @@ final class LoadRates {
     var snapshot = set.snapshot();
     var serving =
         snapshot.pods().stream()
-            .filter(
-                it ->
-                    snapshot.mongod(it.name()) instanceof Mongod.InSet in && in.state().readable())
+            .filter(it ->
+                snapshot.mongod(it.name()) instanceof Mongod.InSet in && in.state().readable())
             .toList();
     return Parallel.map(
             serving,

@@ -125,11 +125,10 @@ record MemberJson(SetDetail.Members read) {
             : OptionalInt.empty();
     return seen.pod(member)
         .map(Pod::name)
-        .orElseGet(
-            () ->
-                ordinal.isPresent()
-                    ? seen.statefulSet() + "-" + ordinal.getAsInt()
-                    : member.host().toString());
+        .orElseGet(() ->
+            ordinal.isPresent()
+                ? seen.statefulSet() + "-" + ordinal.getAsInt()
+                : member.host().toString());
   }
 
   private ObjectNode json(String name, Optional<Pod> pod, Role ofMongod) {

@@ -144,11 +144,10 @@ final class RequestHandler extends Handler.Abstract {
     private static Optional<String> ofUplot(String file) {
       return resource("/META-INF/maven/org.webjars.npm/uplot/pom.properties")
           .flatMap(text -> Pattern.compile("version=(\\S+)").matcher(text).results().findFirst())
-          .flatMap(
-              version ->
-                  resource(
-                      "/META-INF/resources/webjars/uplot/%s/dist/%s"
-                          .formatted(version.group(1), file)));
+          .flatMap(version ->
+              resource(
+                  "/META-INF/resources/webjars/uplot/%s/dist/%s"
+                      .formatted(version.group(1), file)));
     }
 
     private static Optional<String> resource(String path) {

@@ -27,12 +27,9 @@ final class VitalsJson {
         cluster.buildLines(),
         cluster.sets().stream()
             .filter(it -> !it.state().vitals().members().isEmpty())
-            .map(
-                it ->
-                    new Row(
-                        it.name(),
-                        it.state().vitals().diskText(),
-                        it.state().vitals().oplogText())));
+            .map(it ->
+                new Row(
+                    it.name(), it.state().vitals().diskText(), it.state().vitals().oplogText())));
   }
 
   private static ObjectNode panel(

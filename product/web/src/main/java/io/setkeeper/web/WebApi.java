@@ -68,11 +68,10 @@ public final class WebApi implements AutoCloseable {
     routes.put(
         "GET api/cluster", query -> detail(runtime(query).clusters().look(query.deployment(true))));
     routes.put("GET api/advice", this::advice);
-    playground.ifPresent(
-        it -> {
-          routes.put("GET api/playground", query -> it.state(query.statefulSet(), Instant.now()));
-          routes.put("POST api/playground", query -> Json.object().put("outcome", it.act(query)));
-        });
+    playground.ifPresent(it -> {
+      routes.put("GET api/playground", query -> it.state(query.statefulSet(), Instant.now()));
+      routes.put("POST api/playground", query -> Json.object().put("outcome", it.act(query)));
+    });
     return routes;
   }
 
@@ -95,11 +94,10 @@ public final class WebApi implements AutoCloseable {
     return runtimes.stream()
         .filter(it -> it.site().name().equals(name))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new CommandException(
-                    "The web UI has no context '%s'".formatted(name),
-                    "It has: " + String.join(", ", names())));
+        .orElseThrow(() ->
+            new CommandException(
+                "The web UI has no context '%s'".formatted(name),
+                "It has: " + String.join(", ", names())));
   }
 
   private List<String> names() {

@@ -114,10 +114,8 @@ public record WebJson(Instant now, boolean isSandbox) {
     operation.waitsFor().ifPresent(it -> notes.addAll(RemedyStep.of(words.of(it))));
     operation
         .command()
-        .ifPresent(
-            it ->
-                notes.add(
-                    new RemedyStep("If no command is running, continue with:", words.of(it))));
+        .ifPresent(it ->
+            notes.add(new RemedyStep("If no command is running, continue with:", words.of(it))));
     operation.note().ifPresent(it -> notes.addAll(RemedyStep.of(words.of(it))));
     return json.set("notes", RemedyStep.json(notes));
   }

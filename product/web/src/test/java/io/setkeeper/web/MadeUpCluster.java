@@ -157,15 +157,13 @@ final class MadeUpCluster {
                         _ -> new ClusterBackups.Saved(report.windows(), report.restoreTest()))));
     List<ClusterSet> sets =
         sets()
-            .map(
-                name -> {
-                  StatusSnapshot state = part(name).row().state().orElseThrow();
-                  return new ClusterSet(
-                      part(name).set(),
-                      role(name),
-                      state.with(
-                          state.status().withBackup(Optional.of(new BackupStatus(report, "")))));
-                })
+            .map(name -> {
+              StatusSnapshot state = part(name).row().state().orElseThrow();
+              return new ClusterSet(
+                  part(name).set(),
+                  role(name),
+                  state.with(state.status().withBackup(Optional.of(new BackupStatus(report, "")))));
+            })
             .toList();
     return new ClusterStatus(NOW, routing, sets, Optional.of(backups), Optional.empty(), diagnosis);
   }

@@ -184,35 +184,33 @@ public final class MadeUpSet {
     StatusSnapshot state =
         new StatusSnapshot(states.size(), pods, Map.of(), status, Optional.empty(), vitals);
     return unreadable
-        .map(
-            it ->
-                new SetRow(
-                    new SetSummary(
-                        set(),
-                        ready,
-                        backups.isPresent(),
-                        backups,
-                        List.of(),
-                        SetSummary.Health.UNKNOWN,
-                        Optional.of(it.withCause("its mongods require authentication")),
-                        Optional.empty()),
-                    Optional.empty(),
-                    Optional.empty()))
-        .orElseGet(
-            () ->
-                new SetRow(
-                    new SetSummary(
-                        set(),
-                        ready,
-                        backups.isPresent(),
-                        backups,
-                        status.mongodb().versions(),
-                        health,
-                        Optional.of(StatusCode.UNHEALTHY.error(status.obstacle(), ""))
-                            .filter(_ -> !status.healthy()),
-                        Optional.of(state)),
-                    Optional.of(new SetRow.Answers(NOW, state, snapshot())),
-                    Optional.of(Credentials.of("setkeeper", "sesame"))));
+        .map(it ->
+            new SetRow(
+                new SetSummary(
+                    set(),
+                    ready,
+                    backups.isPresent(),
+                    backups,
+                    List.of(),
+                    SetSummary.Health.UNKNOWN,
+                    Optional.of(it.withCause("its mongods require authentication")),
+                    Optional.empty()),
+                Optional.empty(),
+                Optional.empty()))
+        .orElseGet(() ->
+            new SetRow(
+                new SetSummary(
+                    set(),
+                    ready,
+                    backups.isPresent(),
+                    backups,
+                    status.mongodb().versions(),
+                    health,
+                    Optional.of(StatusCode.UNHEALTHY.error(status.obstacle(), ""))
+                        .filter(_ -> !status.healthy()),
+                    Optional.of(state)),
+                Optional.of(new SetRow.Answers(NOW, state, snapshot())),
+                Optional.of(Credentials.of("setkeeper", "sesame"))));
   }
 
   ObjectNode detail(OperationProgress... operations) {
@@ -281,11 +279,10 @@ public final class MadeUpSet {
                 "rs0",
                 new ConfigVersion(2, 7),
                 ids()
-                    .map(
-                        id ->
-                            id < 7
-                                ? Member.voter(id, pod(id).host())
-                                : Member.newcomer(id, pod(id).host()))
+                    .map(id ->
+                        id < 7
+                            ? Member.voter(id, pod(id).host())
+                            : Member.newcomer(id, pod(id).host()))
                     .map(it -> standby.isEmpty() ? it : SiteRole.ACTIVE.assign(it))
                     .toList(),
                 Optional.of("65aa"))
@@ -343,15 +340,14 @@ public final class MadeUpSet {
     boolean isPrimary = states.get(id) == MemberState.PRIMARY;
     List<PeerView> peers =
         ids()
-            .map(
-                it ->
-                    PeerView.of(
-                        it,
-                        states.get(it),
-                        runs(it),
-                        states.get(it).readable()
-                            ? new OpTime(2, it % 4 == 2 ? 999 : 1000, 1)
-                            : OpTime.NONE))
+            .map(it ->
+                PeerView.of(
+                    it,
+                    states.get(it),
+                    runs(it),
+                    states.get(it).readable()
+                        ? new OpTime(2, it % 4 == 2 ? 999 : 1000, 1)
+                        : OpTime.NONE))
             .collect(Collectors.toCollection(ArrayList::new));
     standby.forEach(
         it -> peers.add(PeerView.of(it.id(), MemberState.SECONDARY, true, new OpTime(2, 400, 1))));

@@ -189,20 +189,19 @@ public record PageState(String name, String selector, String text, ObjectNode an
             "stock");
     List<SetRow> rows =
         IntStream.range(0, sets)
-            .mapToObj(
-                i -> {
-                  MadeUpSet set =
-                      new MadeUpSet(
-                          List.of("shop", "outlet", "partners", "retail", "wholesale").get(i / 10),
-                          names.get(i % 10),
-                          i % 4 == 2 ? 5 : 3);
-                  return switch (i) {
-                    case 3 -> set.withoutAuth();
-                    case 4 -> set.with(Optional.of(MadeUpPast.WITH_GAPS));
-                    case 5 -> set.with(2, MemberState.DOWN);
-                    default -> i % 7 == 1 ? set.with(Optional.empty()) : set;
-                  };
-                })
+            .mapToObj(i -> {
+              MadeUpSet set =
+                  new MadeUpSet(
+                      List.of("shop", "outlet", "partners", "retail", "wholesale").get(i / 10),
+                      names.get(i % 10),
+                      i % 4 == 2 ? 5 : 3);
+              return switch (i) {
+                case 3 -> set.withoutAuth();
+                case 4 -> set.with(Optional.of(MadeUpPast.WITH_GAPS));
+                case 5 -> set.with(2, MemberState.DOWN);
+                default -> i % 7 == 1 ? set.with(Optional.empty()) : set;
+              };
+            })
             .map(MadeUpSet::row)
             .toList();
     return new SetList.Known("prod", false, Optional.empty(), "", rows, List.of());

@@ -56,19 +56,17 @@ class RenderedOutputTest {
   @Test
   void theOutputForAReplicaSetIsUnchanged() {
     Map.of("healthy", PageState.orders(3), "troubled", PageState.troubled())
-        .forEach(
-            (name, set) -> {
-              SetRow.Answers answers = set.row().answers().orElseThrow();
-              StatusSnapshot state = answers.state();
-              check(
-                  "status-" + name,
-                  SetTable.render(state, new Colours(true), List.of()),
-                  StatusJson.of(state.status()));
-              SetExplanation explanation =
-                  SetExplanation.of(
-                      "prod", MadeUpSet.NOW, "shop", "orders", "rs0", answers.snapshot());
-              check("explain-" + name, ExplainText.lines(explanation), ExplainJson.of(explanation));
-            });
+        .forEach((name, set) -> {
+          SetRow.Answers answers = set.row().answers().orElseThrow();
+          StatusSnapshot state = answers.state();
+          check(
+              "status-" + name,
+              SetTable.render(state, new Colours(true), List.of()),
+              StatusJson.of(state.status()));
+          SetExplanation explanation =
+              SetExplanation.of("prod", MadeUpSet.NOW, "shop", "orders", "rs0", answers.snapshot());
+          check("explain-" + name, ExplainText.lines(explanation), ExplainJson.of(explanation));
+        });
     SetHistory history = PageState.orders(3).history();
     check("history", new HistoryText(history, ZoneOffset.UTC).lines(), HistoryJson.of(history));
   }

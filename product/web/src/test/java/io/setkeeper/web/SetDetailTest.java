@@ -45,11 +45,8 @@ class SetDetailTest {
 
     assertThat(set.row().condition(MadeUpSet.NOW)).isEqualTo(SetRow.Condition.PROBLEM);
     assertThat(List.of(set.row().json(MadeUpSet.NOW), set.detail()))
-        .allSatisfy(
-            it ->
-                assertThat(it.toString())
-                    .contains("timed out")
-                    .doesNotContain("hunter2", "sesame"));
+        .allSatisfy(it ->
+            assertThat(it.toString()).contains("timed out").doesNotContain("hunter2", "sesame"));
   }
 
   @Test

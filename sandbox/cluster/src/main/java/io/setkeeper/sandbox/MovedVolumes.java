@@ -31,15 +31,14 @@ final class MovedVolumes {
   static void relocate(ObjectStore store, Path root) {
     for (ObjectNode volume : store.all(Kinds.PERSISTENT_VOLUME, "")) {
       moved(volume, root)
-          .ifPresent(
-              path -> {
-                LOG.info("{} is now in {}", Json.name(volume), path);
-                store.change(
-                    Kinds.PERSISTENT_VOLUME,
-                    volume,
-                    Part.MAIN,
-                    stored -> Json.with(stored, "spec", "hostPath").put("path", path.toString()));
-              });
+          .ifPresent(path -> {
+            LOG.info("{} is now in {}", Json.name(volume), path);
+            store.change(
+                Kinds.PERSISTENT_VOLUME,
+                volume,
+                Part.MAIN,
+                stored -> Json.with(stored, "spec", "hostPath").put("path", path.toString()));
+          });
     }
   }
 

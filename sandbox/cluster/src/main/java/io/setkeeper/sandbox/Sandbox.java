@@ -186,12 +186,11 @@ public final class Sandbox implements AutoCloseable {
     return blocks.stream()
         .filter(block -> AddressBlocks.free(block, PORT))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new SandboxException(
-                    ("port %d is in use on %s.1 and on the %d other addresses tried: stop the"
-                            + " sandboxes that use them, or use another state directory")
-                        .formatted(PORT, blocks.getFirst(), blocks.size() - 1)));
+        .orElseThrow(() ->
+            new SandboxException(
+                ("port %d is in use on %s.1 and on the %d other addresses tried: stop the"
+                        + " sandboxes that use them, or use another state directory")
+                    .formatted(PORT, blocks.getFirst(), blocks.size() - 1)));
   }
 
   private static Credentials credentials(ApiServer api) {

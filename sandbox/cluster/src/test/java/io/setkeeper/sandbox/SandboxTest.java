@@ -94,12 +94,11 @@ class SandboxTest {
 
     await()
         .atMost(Duration.ofSeconds(30))
-        .until(
-            () ->
-                pod("mongo-1")
-                    .filter(p -> !p.getMetadata().getUid().equals(before.getMetadata().getUid()))
-                    .filter(Readiness::isPodReady)
-                    .isPresent());
+        .until(() ->
+            pod("mongo-1")
+                .filter(p -> !p.getMetadata().getUid().equals(before.getMetadata().getUid()))
+                .filter(Readiness::isPodReady)
+                .isPresent());
     assertThat(pod("mongo-1").orElseThrow().getStatus().getPodIP())
         .isEqualTo(before.getStatus().getPodIP());
   }
@@ -114,13 +113,12 @@ class SandboxTest {
 
     await()
         .atMost(Duration.ofSeconds(30))
-        .untilAsserted(
-            () -> {
-              ContainerStatus status =
-                  pod("mongo-0").orElseThrow().getStatus().getContainerStatuses().getFirst();
-              assertThat(status.getRestartCount()).isEqualTo(1);
-              assertThat(status.getState().getRunning()).isNotNull();
-            });
+        .untilAsserted(() -> {
+          ContainerStatus status =
+              pod("mongo-0").orElseThrow().getStatus().getContainerStatuses().getFirst();
+          assertThat(status.getRestartCount()).isEqualTo(1);
+          assertThat(status.getState().getRunning()).isNotNull();
+        });
   }
 
   @Test
@@ -195,11 +193,10 @@ class SandboxTest {
     await()
         .atMost(Duration.ofSeconds(30))
         .pollInterval(Duration.ofMillis(50))
-        .untilAsserted(
-            () -> {
-              List<Pod> all = pods();
-              assertThat(all).extracting(p -> p.getMetadata().getName()).containsExactly(names);
-              assertThat(all).allMatch(Readiness::isPodReady);
-            });
+        .untilAsserted(() -> {
+          List<Pod> all = pods();
+          assertThat(all).extracting(p -> p.getMetadata().getName()).containsExactly(names);
+          assertThat(all).allMatch(Readiness::isPodReady);
+        });
   }
 }

@@ -62,11 +62,10 @@ final class Deployment {
   static synchronized void release(Wanted wanted) {
     running(wanted)
         .filter(shared -> !shared.kept)
-        .ifPresent(
-            shared -> {
-              RUNNING.remove(wanted.options());
-              shared.sandbox.close();
-            });
+        .ifPresent(shared -> {
+          RUNNING.remove(wanted.options());
+          shared.sandbox.close();
+        });
   }
 
   /** The object that tests get. */

@@ -82,13 +82,11 @@ final class MongoExtension
   public void afterEach(ExtensionContext context) {
     started(context)
         .flatMap(Deployment::warning)
-        .ifPresent(
-            warning ->
-                context
-                    .getExecutionException()
-                    .ifPresent(
-                        failure ->
-                            failure.addSuppressed(new IllegalStateException("\n" + warning))));
+        .ifPresent(warning ->
+            context
+                .getExecutionException()
+                .ifPresent(
+                    failure -> failure.addSuppressed(new IllegalStateException("\n" + warning))));
     started(context).ifPresent(Deployment::repair);
   }
 
@@ -116,14 +114,13 @@ final class MongoExtension
   private static boolean isUsedAround(ExtensionContext context, Wanted wanted) {
     return context
         .getParent()
-        .filter(
-            outer ->
-                outer
-                        .getTestClass()
-                        .flatMap(Wanted::on)
-                        .filter(it -> it.port() == wanted.port())
-                        .isPresent()
-                    || isUsedAround(outer, wanted))
+        .filter(outer ->
+            outer
+                    .getTestClass()
+                    .flatMap(Wanted::on)
+                    .filter(it -> it.port() == wanted.port())
+                    .isPresent()
+                || isUsedAround(outer, wanted))
         .isPresent();
   }
 

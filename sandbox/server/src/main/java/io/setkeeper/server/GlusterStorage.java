@@ -32,22 +32,21 @@ record GlusterStorage(PrivateGluster gluster, Path volumes) implements VolumeSto
 
   private static GlusterStorage start(Path directory, Path volumes, InetAddress address)
       throws IOException {
-    return call(
-        () -> {
-          MountedVolume.unmountBelow(volumes); // what a killed sandbox has left
-          PrivateGluster gluster = PrivateGluster.start(directory, address);
-          GlusterStorage storage = new GlusterStorage(gluster, volumes);
-          boolean whole = false;
-          try {
-            gluster.mountAll(volume -> volumes.resolve(directoryOf(volume)));
-            whole = true;
-            return storage;
-          } finally {
-            if (!whole) {
-              storage.close();
-            }
-          }
-        });
+    return call(() -> {
+      MountedVolume.unmountBelow(volumes); // what a killed sandbox has left
+      PrivateGluster gluster = PrivateGluster.start(directory, address);
+      GlusterStorage storage = new GlusterStorage(gluster, volumes);
+      boolean whole = false;
+      try {
+        gluster.mountAll(volume -> volumes.resolve(directoryOf(volume)));
+        whole = true;
+        return storage;
+      } finally {
+        if (!whole) {
+          storage.close();
+        }
+      }
+    });
   }
 
   /** Ends the processes and mounts that a killed sandbox has left. */
@@ -65,20 +64,18 @@ record GlusterStorage(PrivateGluster gluster, Path volumes) implements VolumeSto
 
   @Override
   public void make(Path directory) throws IOException {
-    call(
-        () -> {
-          gluster.mount(name(directory), directory);
-          return directory;
-        });
+    call(() -> {
+      gluster.mount(name(directory), directory);
+      return directory;
+    });
   }
 
   @Override
   public void delete(Path directory) throws IOException {
-    call(
-        () -> {
-          gluster.delete(name(directory), directory);
-          return directory;
-        });
+    call(() -> {
+      gluster.delete(name(directory), directory);
+      return directory;
+    });
   }
 
   private String name(Path directory) {
@@ -92,11 +89,10 @@ record GlusterStorage(PrivateGluster gluster, Path volumes) implements VolumeSto
   }
 
   private static void unmount(Path volumes) throws IOException {
-    call(
-        () -> {
-          MountedVolume.unmountBelow(volumes);
-          return volumes;
-        });
+    call(() -> {
+      MountedVolume.unmountBelow(volumes);
+      return volumes;
+    });
   }
 
   private interface Step<T> {

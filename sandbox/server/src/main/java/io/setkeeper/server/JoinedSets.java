@@ -63,26 +63,24 @@ record JoinedSets(Map<String, Join> joins) {
 
   /** Refuses to stop members whose votes a source needs. */
   void requireNoVotes(boolean isRunning) {
-    joins.forEach(
-        (set, join) -> {
-          if (Situation.of(join).migration().filter(Join::needsPods).isPresent()) {
-            throw new CommandException(
-                "The sandbox has the votes of the replica set at %s, which has no primary without them"
-                    .formatted(join.seeds().getFirst()),
-                "%s the votes: setkeeper migrate --abort %s\n  If you no longer need that replica set, add --force"
-                    .formatted(isRunning ? "First return" : "Start the sandbox, and return", set));
-          }
-        });
+    joins.forEach((set, join) -> {
+      if (Situation.of(join).migration().filter(Join::needsPods).isPresent()) {
+        throw new CommandException(
+            "The sandbox has the votes of the replica set at %s, which has no primary without them"
+                .formatted(join.seeds().getFirst()),
+            "%s the votes: setkeeper migrate --abort %s\n  If you no longer need that replica set, add --force"
+                .formatted(isRunning ? "First return" : "Start the sandbox, and return", set));
+      }
+    });
   }
 
   /** The warnings after the sandbox was deleted, each with a line break before it. */
   String warnings() {
     return joins.values().stream()
         .filter(it -> !it.added().isEmpty() && !it.needsPods())
-        .map(
-            it ->
-                "\nWarning: the replica set at %s still lists the sandbox's members, without votes. Remove them there with %s"
-                    .formatted(it.seeds().getFirst(), Situation.of(it).removalCommand()))
+        .map(it ->
+            "\nWarning: the replica set at %s still lists the sandbox's members, without votes. Remove them there with %s"
+                .formatted(it.seeds().getFirst(), Situation.of(it).removalCommand()))
         .collect(Collectors.joining());
   }
 }

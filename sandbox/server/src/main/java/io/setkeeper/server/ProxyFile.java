@@ -18,13 +18,12 @@ public final class ProxyFile {
     SortedMap<MemberAddress, Integer> ports = new TreeMap<>();
     new ValuesFile(file)
         .read()
-        .forEach(
-            (name, port) -> {
-              if (port.matches("[1-9][0-9]{0,4}")) {
-                MemberAddress.parse(name)
-                    .ifPresent(member -> ports.put(member, Integer.parseInt(port)));
-              }
-            });
+        .forEach((name, port) -> {
+          if (port.matches("[1-9][0-9]{0,4}")) {
+            MemberAddress.parse(name)
+                .ifPresent(member -> ports.put(member, Integer.parseInt(port)));
+          }
+        });
     return ports;
   }
 

@@ -115,10 +115,9 @@ public final class SandboxDirectory {
       Map<String, FinalArchiveResult> unarchived = unarchived(directory);
       if (!force
           && unarchived.entrySet().stream()
-              .anyMatch(
-                  it ->
-                      it.getValue().state() == State.INCOMPLETE
-                          && hasStatefulSet(directory, it.getKey()))) {
+              .anyMatch(it ->
+                  it.getValue().state() == State.INCOMPLETE
+                      && hasStatefulSet(directory, it.getKey()))) {
         running.ifPresent(ServerProcess::stop);
         stopLeftovers(directory);
         String option = directory.option(Environment.ofProcess());

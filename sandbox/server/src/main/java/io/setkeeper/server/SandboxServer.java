@@ -45,10 +45,9 @@ public final class SandboxServer {
       throws InterruptedException {
     ClientWarmUp.start(); // for the sidecars
     CountDownLatch stopRequested = new CountDownLatch(1);
-    owner.ifPresent(
-        process -> {
-          var _ = process.onExit().thenRun(stopRequested::countDown);
-        });
+    owner.ifPresent(process -> {
+      var _ = process.onExit().thenRun(stopRequested::countDown);
+    });
     CountDownLatch ended = new CountDownLatch(1);
     Runtime.getRuntime().addShutdownHook(new Thread(() -> endAndWait(stopRequested, ended), "end"));
     SandboxSettings settings =

@@ -30,17 +30,15 @@ public record SandboxTls(StateDirectory state, String namespace, PodTemplate tem
       return kube.find(set.ref())
           .filter(_ -> set.replicas() > 0)
           .map(found -> new SandboxTls(state, set.namespace(), MongoSet.template(kube, found)))
-          .flatMap(
-              tls ->
-                  set.pods(kube).stream()
-                      .filter(pod -> !Json.terminating(pod))
-                      .map(Json::name)
-                      .flatMap(pod -> tls.settings(pod).stream())
-                      .filter(SandboxTls::exist)
-                      .findFirst())
-          .or(
-              () ->
-                  new SidecarSecrets(kube, state.secrets()).complete(set, MongodAccess.OPEN).tls());
+          .flatMap(tls ->
+              set.pods(kube).stream()
+                  .filter(pod -> !Json.terminating(pod))
+                  .map(Json::name)
+                  .flatMap(pod -> tls.settings(pod).stream())
+                  .filter(SandboxTls::exist)
+                  .findFirst())
+          .or(() ->
+              new SidecarSecrets(kube, state.secrets()).complete(set, MongodAccess.OPEN).tls());
     }
   }
 
@@ -56,10 +54,8 @@ public record SandboxTls(StateDirectory state, String namespace, PodTemplate tem
     return template
         .server()
         .filter(mongod -> mongod.tlsMode().connectsWithTls())
-        .flatMap(
-            mongod ->
-                file(pod, mongod, "--tlsCAFile", "--sslCAFile")
-                    .map(ca -> settings(pod, mongod, ca)));
+        .flatMap(mongod ->
+            file(pod, mongod, "--tlsCAFile", "--sslCAFile").map(ca -> settings(pod, mongod, ca)));
   }
 
   private TlsSettings settings(String pod, MongodSpec mongod, Path ca) {
@@ -76,16 +72,14 @@ public record SandboxTls(StateDirectory state, String namespace, PodTemplate tem
   private Optional<Path> file(String pod, MongodSpec mongod, String... flags) {
     return mongod
         .value(flags)
-        .flatMap(
-            path ->
-                mongod
-                    .mount(template.spec(), path)
-                    .filter(SandboxTls::isCopy)
-                    .map(
-                        mount ->
-                            state
-                                .volumeOfPod(namespace, pod, Json.text(mount.mount(), "name"))
-                                .resolve(mount.inVolume(path))));
+        .flatMap(path ->
+            mongod
+                .mount(template.spec(), path)
+                .filter(SandboxTls::isCopy)
+                .map(mount ->
+                    state
+                        .volumeOfPod(namespace, pod, Json.text(mount.mount(), "name"))
+                        .resolve(mount.inVolume(path))));
   }
 
   /** Whether the sandbox writes the files of a volume itself, when a container starts. */

@@ -124,17 +124,16 @@ final class InProcessSet implements AutoCloseable {
       start(number);
     }
     initiate(1, electionTimeoutMillis);
-    reconfig(
-        config -> {
-          for (int number = 2; number <= 3; number++) {
-            members(config)
-                .add(
-                    new Document("_id", number - 1)
-                        .append("host", host(number))
-                        .append("votes", 0)
-                        .append("priority", 0));
-          }
-        });
+    reconfig(config -> {
+      for (int number = 2; number <= 3; number++) {
+        members(config)
+            .add(
+                new Document("_id", number - 1)
+                    .append("host", host(number))
+                    .append("votes", 0)
+                    .append("priority", 0));
+      }
+    });
     await()
         .atMost(LONG)
         .until(() -> states(1).equals(List.of("PRIMARY", "SECONDARY", "SECONDARY")));
@@ -155,13 +154,11 @@ final class InProcessSet implements AutoCloseable {
   void awaitCommitted(int version) {
     await()
         .atMost(LONG)
-        .until(
-            () -> {
-              var reply =
-                  ask(1, new Document("replSetGetConfig", 1).append("commitmentStatus", true));
-              return reply.getBoolean("commitmentStatus", false)
-                  && reply.get("config", Document.class).getInteger("version") >= version;
-            });
+        .until(() -> {
+          var reply = ask(1, new Document("replSetGetConfig", 1).append("commitmentStatus", true));
+          return reply.getBoolean("commitmentStatus", false)
+              && reply.get("config", Document.class).getInteger("version") >= version;
+        });
   }
 
   void rename(int index, String host) {

@@ -106,11 +106,10 @@ class QuiescingIT {
         MongoClientSettings.builder()
             .applyConnectionString(
                 new ConnectionString("mongodb://%s/?directConnection=true".formatted(host)))
-            .applyToServerSettings(
-                server ->
-                    server
-                        .heartbeatFrequency(TOO_LONG.toMinutes(), TimeUnit.MINUTES)
-                        .addServerListener(listener))
+            .applyToServerSettings(server ->
+                server
+                    .heartbeatFrequency(TOO_LONG.toMinutes(), TimeUnit.MINUTES)
+                    .addServerListener(listener))
             .build());
   }
 }

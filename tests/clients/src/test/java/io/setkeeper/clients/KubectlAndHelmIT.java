@@ -136,13 +136,13 @@ class KubectlAndHelmIT {
 
   private static String configMap(String value) {
     return """
-        apiVersion: v1
-        kind: ConfigMap
-        metadata:
-          name: applied
-        data:
-          value: %s
-        """
+    apiVersion: v1
+    kind: ConfigMap
+    metadata:
+      name: applied
+    data:
+      value: %s
+    """
         .formatted(value);
   }
 

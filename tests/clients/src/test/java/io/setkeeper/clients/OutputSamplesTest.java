@@ -63,13 +63,12 @@ class OutputSamplesTest {
     assertThat(DocumentsTest.pages())
         .filteredOn(page -> TASKS.stream().map(DOCS::resolve).anyMatch(page::startsWith))
         .filteredOn(page -> !WITHOUT_OUTPUT.contains(DOCS.relativize(page).toString()))
-        .allSatisfy(
-            page -> {
-              String text = Files.readString(page);
-              assertThat(!text.contains("```sh") || beginsWithASample(text))
-                  .as("%s has a sample within its first %d lines", page, BEGINNING)
-                  .isTrue();
-            });
+        .allSatisfy(page -> {
+          String text = Files.readString(page);
+          assertThat(!text.contains("```sh") || beginsWithASample(text))
+              .as("%s has a sample within its first %d lines", page, BEGINNING)
+              .isTrue();
+        });
   }
 
   private static boolean beginsWithASample(String text) {

@@ -101,10 +101,9 @@ class RecipeClientsIT {
         && status
             .path("members")
             .valueStream()
-            .anyMatch(
-                member ->
-                    member.path("pod").asString().equals(pod)
-                        && member.path("state").asString().equals("SECONDARY"));
+            .anyMatch(member ->
+                member.path("pod").asString().equals(pod)
+                    && member.path("state").asString().equals("SECONDARY"));
   }
 
   private static long voters(JsonNode status) {

@@ -84,11 +84,10 @@ class AdoptionIT {
       OldSidecar old = OldSidecar.byNames(set);
       old.form(List.of(0, 1, 3, 4, 5, 6, 8));
       set.awaitWhole(7, 7);
-      old.change(
-          members -> {
-            members.get(2).append("votes", 0).append("priority", 0);
-            OldSidecar.add(members, withoutVote(20, ELSEWHERE));
-          });
+      old.change(members -> {
+        members.get(2).append("votes", 0).append("priority", 0);
+        OldSidecar.add(members, withoutVote(20, ELSEWHERE));
+      });
       Map<String, Integer> ids = set.ids();
       assertThat(legacy.explain())
           .contains(ELSEWHERE + " is kept: it is not a pod of this StatefulSet");

@@ -85,11 +85,10 @@ final class Application {
       read(name);
       int enough = acknowledged.size() + 3;
       TestSet.patiently("writes of " + name)
-          .until(
-              () -> {
-                read(name);
-                return acknowledged.size() >= enough || !failed.isEmpty();
-              });
+          .until(() -> {
+            read(name);
+            return acknowledged.size() >= enough || !failed.isEmpty();
+          });
     }
     assertThat(failed).as("failed writes").isEmpty();
   }
@@ -103,11 +102,10 @@ final class Application {
     read(oldest());
     int before = acknowledged.size();
     TestSet.patiently("the next write")
-        .until(
-            () -> {
-              read(oldest());
-              return acknowledged.size() > before;
-            });
+        .until(() -> {
+          read(oldest());
+          return acknowledged.size() > before;
+        });
     assertThat(failed).as("failed writes").hasSizeLessThanOrEqualTo(1);
     failed.clear();
   }

@@ -61,16 +61,15 @@ record Bookkeeper(TestSet set, String name) {
   /** The longest wait of each kind since a time, as text. */
   String stallsSince(Instant time) {
     return KINDS.stream()
-        .map(
-            kind ->
-                "%s %d ms"
-                    .formatted(
-                        kind,
-                        entries(kind).stream()
-                            .filter(it -> it.time().isAfter(time))
-                            .mapToLong(Entry::millis)
-                            .max()
-                            .orElseThrow()))
+        .map(kind ->
+            "%s %d ms"
+                .formatted(
+                    kind,
+                    entries(kind).stream()
+                        .filter(it -> it.time().isAfter(time))
+                        .mapToLong(Entry::millis)
+                        .max()
+                        .orElseThrow()))
         .collect(Collectors.joining(", "));
   }
 

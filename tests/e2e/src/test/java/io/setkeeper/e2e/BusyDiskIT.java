@@ -123,14 +123,13 @@ class BusyDiskIT {
             TestSet.patiently("a status that names all disks")
                 .atMost(Duration.ofMinutes(2))
                 .pollInterval(Duration.ofSeconds(5))
-                .untilAsserted(
-                    () -> {
-                      Run status = terminal.run("setkeeper status -n shop");
-                      assertThat(status.out().replaceAll("\\s+", " "))
-                          .containsPattern("disks? ha(s|ve) stalled")
-                          .contains(pods);
-                      assertThat(status.exitCode()).isEqualTo(1);
-                    });
+                .untilAsserted(() -> {
+                  Run status = terminal.run("setkeeper status -n shop");
+                  assertThat(status.out().replaceAll("\\s+", " "))
+                      .containsPattern("disks? ha(s|ve) stalled")
+                      .contains(pods);
+                  assertThat(status.exitCode()).isEqualTo(1);
+                });
             keepUntil(end);
           }
         });

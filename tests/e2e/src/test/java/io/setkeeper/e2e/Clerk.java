@@ -65,11 +65,10 @@ final class Clerk implements AutoCloseable {
   /** Waits until a step was acknowledged after a second. */
   void awaitStepAfter(Instant second) {
     TestSet.patiently("a write to " + database)
-        .untilAsserted(
-            () ->
-                assertThat(acknowledged.size())
-                    .as("last failure: %s", failure)
-                    .isGreaterThan(stepsUntil(second)));
+        .untilAsserted(() ->
+            assertThat(acknowledged.size())
+                .as("last failure: %s", failure)
+                .isGreaterThan(stepsUntil(second)));
   }
 
   /** Returns the number of steps that were acknowledged up to the end of a second. */

@@ -157,9 +157,8 @@ class CoordinatorIT {
 
   private void change(String name, Map<String, String> values) {
     Secret secret = secret(name);
-    values.forEach(
-        (key, value) ->
-            secret.getData().put(key, Base64.getEncoder().encodeToString(value.getBytes(UTF_8))));
+    values.forEach((key, value) ->
+        secret.getData().put(key, Base64.getEncoder().encodeToString(value.getBytes(UTF_8))));
     config.client().resource(secret).update();
   }
 

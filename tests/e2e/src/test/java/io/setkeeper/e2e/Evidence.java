@@ -93,11 +93,10 @@ final class Evidence implements AutoCloseable {
   private void linkLogs() {
     Stream.concat(Stream.of(state.resolve("var")), children(state.resolve("var/lib/workers")))
         .flatMap(node -> children(node.resolve("log/pods")))
-        .filter(
-            pod ->
-                pod.getFileName()
-                    .toString()
-                    .matches("(%s_|%s-).*".formatted(set.namespace(), set.name())))
+        .filter(pod ->
+            pod.getFileName()
+                .toString()
+                .matches("(%s_|%s-).*".formatted(set.namespace(), set.name())))
         .flatMap(Evidence::children)
         .flatMap(Evidence::children)
         .filter(log -> log.toString().endsWith(".log"))

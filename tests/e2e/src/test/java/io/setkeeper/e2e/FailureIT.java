@@ -100,11 +100,10 @@ class FailureIT {
     try (TestSet set =
         setOfOne("other-release", pod -> mongod(pod).setImage(newestFirst.getFirst()))) {
       set.awaitWhole(1, 1);
-      set.edit(
-          it -> {
-            mongod(it.getSpec().getTemplate().getSpec()).setImage(newestFirst.get(1));
-            return it;
-          });
+      set.edit(it -> {
+        mongod(it.getSpec().getTemplate().getSpec()).setImage(newestFirst.get(1));
+        return it;
+      });
       isDown(set, "its data", "MongoDB");
     }
   }

@@ -172,13 +172,11 @@ class GlusterIT {
     Pod before = driver().orElseThrow();
     set.client().resource(before).delete();
     TestSet.patiently("another driver")
-        .until(
-            () ->
-                driver()
-                    .filter(
-                        now -> !now.getMetadata().getUid().equals(before.getMetadata().getUid()))
-                    .filter(now -> now.getStatus().getPhase().equals("Running"))
-                    .isPresent());
+        .until(() ->
+            driver()
+                .filter(now -> !now.getMetadata().getUid().equals(before.getMetadata().getUid()))
+                .filter(now -> now.getStatus().getPhase().equals("Running"))
+                .isPresent());
   }
 
   /** The driver on the node of this class's pods. */

@@ -48,15 +48,14 @@ class HelmShardsIT {
       release.upgrade("sharding.drain={1}").succeeded();
       TestSet.patiently("an upgrade without the drained shard")
           .pollInterval(Duration.ofSeconds(3))
-          .untilAsserted(
-              () ->
-                  release
-                      .chart(
-                          "upgrade",
-                          "--reuse-values",
-                          "--set=sharding.shards=1",
-                          "--set-json=sharding.drain=[]")
-                      .succeeded());
+          .untilAsserted(() ->
+              release
+                  .chart(
+                      "upgrade",
+                      "--reuse-values",
+                      "--set=sharding.shards=1",
+                      "--set-json=sharding.drain=[]")
+                  .succeeded());
       release.helm().ok("rollback", "mongo", "1");
 
       assertThat(set.client().apps().statefulSets().inNamespace(set.namespace()).list().getItems())

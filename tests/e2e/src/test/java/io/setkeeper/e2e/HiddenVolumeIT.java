@@ -38,11 +38,10 @@ class HiddenVolumeIT {
       }
       assertThat(set.uids()).isEqualTo(old);
 
-      set.edit(
-          it -> {
-            moveMount(it.getSpec().getTemplate().getSpec(), "/data", "/data/db");
-            return it;
-          });
+      set.edit(it -> {
+        moveMount(it.getSpec().getTemplate().getSpec(), "/data", "/data/db");
+        return it;
+      });
       TestSet.patiently("new pods")
           .until(() -> set.uids().size() == 3 && Collections.disjoint(set.uids(), old));
       set.awaitReady(3);

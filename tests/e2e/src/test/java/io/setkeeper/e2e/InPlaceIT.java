@@ -152,10 +152,9 @@ class InPlaceIT {
   private static List<String> volumes(ReferenceSet shop) {
     TestSet set = shop.members();
     return set.client().persistentVolumes().list().getItems().stream()
-        .filter(
-            it ->
-                it.getSpec().getClaimRef() != null
-                    && set.namespace().equals(it.getSpec().getClaimRef().getNamespace()))
+        .filter(it ->
+            it.getSpec().getClaimRef() != null
+                && set.namespace().equals(it.getSpec().getClaimRef().getNamespace()))
         .filter(it -> "Bound".equals(it.getStatus().getPhase()))
         .map(it -> it.getMetadata().getName())
         .sorted()

@@ -97,11 +97,10 @@ class Ipv6IT {
         .until(
             () -> Status.of(set.clusterCli()).path("problems").toString(),
             problems -> problems.contains("Start mongod with --ipv6"));
-    set.edit(
-        statefulSet -> {
-          command(statefulSet).add("--ipv6");
-          return statefulSet;
-        });
+    set.edit(statefulSet -> {
+      command(statefulSet).add("--ipv6");
+      return statefulSet;
+    });
     set.deleteAndAwaitRecreation("mongo-0");
     set.awaitReady(3);
   }

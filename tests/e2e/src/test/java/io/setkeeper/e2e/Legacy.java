@@ -54,11 +54,10 @@ final class Legacy {
       set.apply(object instanceof StatefulSet it ? withoutSidecar(it) : object);
     }
     TestSet.patiently("%d mongods in no set".formatted(replicas))
-        .until(
-            () ->
-                set.pods().size() == replicas
-                    && set.pods().stream().allMatch(pod -> pod.getStatus().getPodIP() != null)
-                    && set.pods().stream().allMatch(set.mongods()::isUninitiated));
+        .until(() ->
+            set.pods().size() == replicas
+                && set.pods().stream().allMatch(pod -> pod.getStatus().getPodIP() != null)
+                && set.pods().stream().allMatch(set.mongods()::isUninitiated));
     return new Legacy(set, modern, replicas);
   }
 
@@ -118,12 +117,11 @@ final class Legacy {
       modern.stream().filter(StatefulSet.class::isInstance).forEach(set::apply);
       TestSet.patiently("every pod with a sidecar")
           .atMost(TestSet.TIMEOUT.multipliedBy(3))
-          .until(
-              () -> {
-                List<String> now = set.uids();
-                ever.addAll(now);
-                return now.size() == replicas && now.stream().noneMatch(old::contains);
-              });
+          .until(() -> {
+            List<String> now = set.uids();
+            ever.addAll(now);
+            return now.size() == replicas && now.stream().noneMatch(old::contains);
+          });
       adopted =
           TestSet.patiently("a completely corrected set")
               .until(set::now, now -> now.filter(right).isPresent())

@@ -264,10 +264,9 @@ class LifecycleIT {
             // Writes can resume before the restart, and a member whose disk has returned needs
             // none.
             TestSet.patiently("the kubelet's kill of the mongod of " + pod)
-                .until(
-                    () ->
-                        shop.events("Killing").stream()
-                            .anyMatch(it -> it.contains("mongo failed liveness probe")));
+                .until(() ->
+                    shop.events("Killing").stream()
+                        .anyMatch(it -> it.contains("mongo failed liveness probe")));
           }
 
           TestSet.patiently("the restart of " + pod)
@@ -285,23 +284,21 @@ class LifecycleIT {
   /** Asks only the other members, because a request to the stalled one would time out. */
   private void awaitAnotherPrimaryThan(String pod) {
     TestSet.patiently("another primary than " + pod)
-        .until(
-            () ->
-                set.pods().stream()
-                    .filter(it -> !it.getMetadata().getName().equals(pod))
-                    .flatMap(it -> set.mongods().ask(it).stream())
-                    .anyMatch(Seen::writable));
+        .until(() ->
+            set.pods().stream()
+                .filter(it -> !it.getMetadata().getName().equals(pod))
+                .flatMap(it -> set.mongods().ask(it).stream())
+                .anyMatch(Seen::writable));
   }
 
   private void awaitReportsOfTheStalledDisk(String pod) {
     TestSet.patiently("the reports of the stalled disk")
-        .untilAsserted(
-            () -> {
-              assertThat(shop.events("DiskStalled")).isNotEmpty();
-              Run status = status();
-              assertThat(status.out().replaceAll("\\s+", " ")).contains(pod, "disk has stalled");
-              assertThat(status.exitCode()).isEqualTo(1);
-            });
+        .untilAsserted(() -> {
+          assertThat(shop.events("DiskStalled")).isNotEmpty();
+          Run status = status();
+          assertThat(status.out().replaceAll("\\s+", " ")).contains(pod, "disk has stalled");
+          assertThat(status.exitCode()).isEqualTo(1);
+        });
   }
 
   @Test
@@ -456,12 +453,11 @@ class LifecycleIT {
                   .secrets()
                   .inNamespace(set.namespace())
                   .withName("shop-tls")
-                  .edit(
-                      it ->
-                          it.edit()
-                              .withStringData(
-                                  Map.of("ca.crt", foreign.pem(), "tls-combined.pem", certificate))
-                              .build());
+                  .edit(it ->
+                      it.edit()
+                          .withStringData(
+                              Map.of("ca.crt", foreign.pem(), "tls-combined.pem", certificate))
+                          .build());
           set.delete(secondary);
 
           // A shard member that can't reach the config servers opens no port.
@@ -874,13 +870,12 @@ class LifecycleIT {
     Document stats = new Document("collStats", "oplog.rs");
     TestSet.patiently("the declared oplog size on every member")
         .ignoreExceptions()
-        .untilAsserted(
-            () ->
-                assertThat(set.pods())
-                    .map(it -> set.mongods().database(it, "local").runCommand(stats))
-                    .map(it -> Mongods.number(it, "maxSize") >> 20)
-                    .hasSize(3)
-                    .containsOnly(Installation.OPLOG_MEBIBYTES));
+        .untilAsserted(() ->
+            assertThat(set.pods())
+                .map(it -> set.mongods().database(it, "local").runCommand(stats))
+                .map(it -> Mongods.number(it, "maxSize") >> 20)
+                .hasSize(3)
+                .containsOnly(Installation.OPLOG_MEBIBYTES));
   }
 
   private void awaitHealthy() {

@@ -82,13 +82,10 @@ class LostNamespaceIT {
     return TestSet.inNamespace(NAMESPACE)
         .backups(bucket.addressInCluster())
         .secured(Authority.rsa())
-        .changingPod(
-            pod -> {
-              List<EnvVar> backup = Containers.named(pod, "backup").getEnv();
-              bucket
-                  .forWriting()
-                  .forEach((name, value) -> backup.add(new EnvVar(name, value, null)));
-            })
+        .changingPod(pod -> {
+          List<EnvVar> backup = Containers.named(pod, "backup").getEnv();
+          bucket.forWriting().forEach((name, value) -> backup.add(new EnvVar(name, value, null)));
+        })
         .start();
   }
 

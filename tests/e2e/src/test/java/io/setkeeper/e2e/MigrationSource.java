@@ -144,11 +144,10 @@ sealed interface MigrationSource extends AutoCloseable {
         terminal.type(Printed.command(instructions, start));
       }
       TestSet.patiently("the removal of the release")
-          .until(
-              () ->
-                  !terminal
-                      .type("kubectl get statefulsets,pods,pvc -n shop -o name")
-                      .contains("mongodb"));
+          .until(() ->
+              !terminal
+                  .type("kubectl get statefulsets,pods,pvc -n shop -o name")
+                  .contains("mongodb"));
     }
   }
 

@@ -111,10 +111,9 @@ final class MigrationSteps implements AutoCloseable {
           assertThat(set.now()).as("a primary among the pods").isPresent();
           assertThat(members())
               .hasSize(source.hosts().size() + 3)
-              .allSatisfy(
-                  it ->
-                      assertThat(it.getInteger("votes"))
-                          .isEqualTo(source.hosts().contains(it.getString("host")) ? 0 : 1));
+              .allSatisfy(it ->
+                  assertThat(it.getInteger("votes"))
+                      .isEqualTo(source.hosts().contains(it.getString("host")) ? 0 : 1));
           assertThat(Backups.report(set.pods()).has("proof")).as("a restore test").isTrue();
         });
   }

@@ -33,12 +33,11 @@ record NodeFailure(Nodes nodes, TestSet set, String pod, String node) {
   static void awaitQuickFailover(Nodes nodes, TestSet set) {
     assertThat(set.pods()).map(nodes::nodeOf).containsExactlyInAnyOrderElementsOf(nodes.names());
     TestSet.patiently("the settings for a quick failover")
-        .untilAsserted(
-            () ->
-                assertThat(settings(set))
-                    .containsEntry("electionTimeoutMillis", 4000)
-                    .containsEntry("heartbeatIntervalMillis", 200)
-                    .containsEntry("heartbeatTimeoutSecs", 1));
+        .untilAsserted(() ->
+            assertThat(settings(set))
+                .containsEntry("electionTimeoutMillis", 4000)
+                .containsEntry("heartbeatIntervalMillis", 200)
+                .containsEntry("heartbeatTimeoutSecs", 1));
   }
 
   private static Document settings(TestSet set) {
@@ -54,16 +53,14 @@ record NodeFailure(Nodes nodes, TestSet set, String pod, String node) {
    */
   String advice(String start) {
     TestSet.patiently("Kubernetes misses " + node)
-        .until(
-            () ->
-                set.client().nodes().withName(node).get().getSpec().getTaints().stream()
-                    .anyMatch(taint -> taint.getKey().equals("node.kubernetes.io/unreachable")));
+        .until(() ->
+            set.client().nodes().withName(node).get().getSpec().getTaints().stream()
+                .anyMatch(taint -> taint.getKey().equals("node.kubernetes.io/unreachable")));
     TestSet.patiently("an Event about " + node)
-        .untilAsserted(
-            () ->
-                assertThat(set.events())
-                    .filteredOn(event -> "NodeDead".equals(event.getReason()))
-                    .anySatisfy(event -> assertThat(event.getMessage()).contains(node, start)));
+        .untilAsserted(() ->
+            assertThat(set.events())
+                .filteredOn(event -> "NodeDead".equals(event.getReason()))
+                .anySatisfy(event -> assertThat(event.getMessage()).contains(node, start)));
     var _ = awaitAdviceOf("explain", start);
     return Printed.command(awaitAdviceOf("status", start), start);
   }

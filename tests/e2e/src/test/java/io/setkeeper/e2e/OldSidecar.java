@@ -71,30 +71,28 @@ final class OldSidecar {
   void change(Consumer<List<Document>> how) {
     TestSet.patiently("a reconfig of the set")
         .ignoreExceptionsInstanceOf(com.mongodb.MongoException.class)
-        .until(
-            () -> {
-              Pod primary = set.pod(set.primary());
-              Document config =
-                  set.mongods()
-                      .run(primary, new Document("replSetGetConfig", 1))
-                      .get("config", Document.class);
-              List<Document> members = new ArrayList<>(config.getList("members", Document.class));
-              how.accept(members);
-              config.put("members", members);
-              config.put("version", (int) Mongods.number(config, "version") + 1);
-              Document done =
-                  set.mongods().probe(primary).runCommand(new Document("replSetReconfig", config));
-              return Mongods.number(done, "ok") == 1;
-            });
+        .until(() -> {
+          Pod primary = set.pod(set.primary());
+          Document config =
+              set.mongods()
+                  .run(primary, new Document("replSetGetConfig", 1))
+                  .get("config", Document.class);
+          List<Document> members = new ArrayList<>(config.getList("members", Document.class));
+          how.accept(members);
+          config.put("members", members);
+          config.put("version", (int) Mongods.number(config, "version") + 1);
+          Document done =
+              set.mongods().probe(primary).runCommand(new Document("replSetReconfig", config));
+          return Mongods.number(done, "ok") == 1;
+        });
   }
 
   /** Replaces a member's IP with its name, as a user does before the containers are replaced. */
   void rename(Pod pod, String name) {
     String old = address.apply(pod);
-    change(
-        members ->
-            members.stream()
-                .filter(m -> m.getString("host").equals(old))
-                .forEach(m -> m.put("host", name)));
+    change(members ->
+        members.stream()
+            .filter(m -> m.getString("host").equals(old))
+            .forEach(m -> m.put("host", name)));
   }
 }

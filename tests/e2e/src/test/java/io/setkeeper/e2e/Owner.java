@@ -134,12 +134,11 @@ final class Owner {
     String rotate = "rotate password statefulset/shop --user shop-app";
     return List.of(
         editing(rotate),
-        then(
-            () -> {
-              recording.reconnect(shop.binding());
-              recording.awaitWrites();
-              recording.awaitWritesAfter(Instant.now().plus(CLIENTS_ARE_REMEMBERED).toEpochMilli());
-            }),
+        then(() -> {
+          recording.reconnect(shop.binding());
+          recording.awaitWrites();
+          recording.awaitWritesAfter(Instant.now().plus(CLIENTS_ARE_REMEMBERED).toEpochMilli());
+        }),
         editing(rotate + " --finish"));
   }
 
@@ -153,15 +152,14 @@ final class Owner {
   List<Step> restoreANewSet(LongSupplier second) {
     return List.of(
         restore("--replicas 1", second),
-        new Step.Action(
-            said -> {
-              String namespace =
-                  said.replaceFirst("(?s).*(%s-\\d{8}-\\d{6}).*".formatted(set.name()), "$1");
-              TestSet found = TestSet.existing(set.target(), namespace, set.name());
-              try (TestSet restored = ReferenceSet.of(found).members()) {
-                record(second.getAsLong(), "in a restored set", read(restored, "lists"));
-              }
-            }));
+        new Step.Action(said -> {
+          String namespace =
+              said.replaceFirst("(?s).*(%s-\\d{8}-\\d{6}).*".formatted(set.name()), "$1");
+          TestSet found = TestSet.existing(set.target(), namespace, set.name());
+          try (TestSet restored = ReferenceSet.of(found).members()) {
+            record(second.getAsLong(), "in a restored set", read(restored, "lists"));
+          }
+        }));
   }
 
   /** The writes that the restore undoes are checked before it begins. */
@@ -172,12 +170,11 @@ final class Owner {
         new Event.Copy(start, System.currentTimeMillis(), "before an in-place restore", lists));
     return List.of(
         restore("--in-place --yes", second),
-        then(
-            () -> {
-              long time = TestSet.patiently("the PVCs").until(this::lastSwitch, Objects::nonNull);
-              recording.add(new Event.Rewind(time, endOf(second.getAsLong())));
-              recording.discardResumeToken();
-            }),
+        then(() -> {
+          long time = TestSet.patiently("the PVCs").until(this::lastSwitch, Objects::nonNull);
+          recording.add(new Event.Rewind(time, endOf(second.getAsLong())));
+          recording.discardResumeToken();
+        }),
         setkeeper("restore --in-place --finish"));
   }
 

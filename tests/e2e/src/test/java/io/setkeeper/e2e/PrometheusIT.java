@@ -143,13 +143,12 @@ class PrometheusIT {
         .path("panels")
         .valueStream()
         .flatMap(panel -> panel.path("targets").valueStream())
-        .map(
-            it ->
-                it.path("expr")
-                    .asString()
-                    .replace("$namespace", NAMESPACE)
-                    .replace("$set", "shop")
-                    .replace("$__rate_interval", "2m"))
+        .map(it ->
+            it.path("expr")
+                .asString()
+                .replace("$namespace", NAMESPACE)
+                .replace("$set", "shop")
+                .replace("$__rate_interval", "2m"))
         .toList();
   }
 

@@ -134,14 +134,12 @@ final class RandomRun {
       throws InterruptedException, ExecutionException {
     List<Callable<Optional<Outage>>> tasks = new ArrayList<>();
     incidents.forEach(it -> tasks.add(() -> Optional.of(faults.play(it))));
-    jobs.forEach(
-        (job, call) ->
-            tasks.add(
-                () -> {
-                  Thread.sleep(call.start());
-                  job.advance(call.kill());
-                  return Optional.empty();
-                }));
+    jobs.forEach((job, call) ->
+        tasks.add(() -> {
+          Thread.sleep(call.start());
+          job.advance(call.kill());
+          return Optional.empty();
+        }));
     List<Outage> outages = new ArrayList<>();
     try (ExecutorService threads = Executors.newCachedThreadPool()) {
       for (Future<Optional<Outage>> task : threads.invokeAll(tasks)) {

@@ -63,11 +63,10 @@ class RecipeIT {
   void thePrimarysPodBearsTheLabelThatServicesSelect() {
     String primary = set.primary();
     TestSet.patiently("the label on " + primary)
-        .untilAsserted(
-            () ->
-                assertThat(set.pods().stream().filter(RecipeIT::isLabelledPrimary))
-                    .extracting(pod -> pod.getMetadata().getName())
-                    .containsExactly(set.primary()));
+        .untilAsserted(() ->
+            assertThat(set.pods().stream().filter(RecipeIT::isLabelledPrimary))
+                .extracting(pod -> pod.getMetadata().getName())
+                .containsExactly(set.primary()));
   }
 
   @Test
@@ -117,12 +116,11 @@ class RecipeIT {
     Cli viewer = Stranger.withRoles(set, "viewer");
 
     TestSet.patiently("the viewer's status")
-        .untilAsserted(
-            () ->
-                assertThat(viewer.ok("status"))
-                    .contains(
-                        "rs0 is healthy: 3 members, 3 votes, primary " + set.primary(),
-                        "last reported"));
+        .untilAsserted(() ->
+            assertThat(viewer.ok("status"))
+                .contains(
+                    "rs0 is healthy: 3 members, 3 votes, primary " + set.primary(),
+                    "last reported"));
     viewer.ok("history");
   }
 
@@ -134,24 +132,22 @@ class RecipeIT {
               + "api/";
 
       TestSet.patiently("a healthy row")
-          .untilAsserted(
-              () -> {
-                JsonNode sets = get(api + "sets");
-                // The volumes are on this machine's disk, which may be nearly full.
-                boolean isFull =
-                    sets.findValuesAsString("reason").stream()
-                        .anyMatch(it -> it.startsWith("the disk of mongo-"));
-                assertThat(sets.findValuesAsString("condition"))
-                    .containsExactly(isFull ? "warning" : "healthy");
-              });
+          .untilAsserted(() -> {
+            JsonNode sets = get(api + "sets");
+            // The volumes are on this machine's disk, which may be nearly full.
+            boolean isFull =
+                sets.findValuesAsString("reason").stream()
+                    .anyMatch(it -> it.startsWith("the disk of mongo-"));
+            assertThat(sets.findValuesAsString("condition"))
+                .containsExactly(isFull ? "warning" : "healthy");
+          });
       TestSet.patiently("two sync sources")
-          .untilAsserted(
-              () ->
-                  assertThat(
-                          get(api + "set?name=mongo&namespace=" + set.namespace())
-                              .findValuesAsString("syncSource"))
-                      .hasSize(2)
-                      .contains(set.primary()));
+          .untilAsserted(() ->
+              assertThat(
+                      get(api + "set?name=mongo&namespace=" + set.namespace())
+                          .findValuesAsString("syncSource"))
+                  .hasSize(2)
+                  .contains(set.primary()));
     }
   }
 
@@ -173,16 +169,14 @@ class RecipeIT {
     set.kill(former, "mongo");
 
     TestSet.patiently("the failover in the history")
-        .untilAsserted(
-            () -> {
-              String history = history();
-              assertThat(elections(history)).as(history).isGreaterThan(elections);
-              assertThat(history)
-                  .contains(
-                      former + "  mongod ended: it was killed (SIGKILL)",
-                      former + "  Unavailable for")
-                  .doesNotContain("so far");
-            });
+        .untilAsserted(() -> {
+          String history = history();
+          assertThat(elections(history)).as(history).isGreaterThan(elections);
+          assertThat(history)
+              .contains(
+                  former + "  mongod ended: it was killed (SIGKILL)", former + "  Unavailable for")
+              .doesNotContain("so far");
+        });
   }
 
   private static String history() {
@@ -311,13 +305,12 @@ class RecipeIT {
     AtomicInteger silences = new AtomicInteger();
     AtomicBoolean back = new AtomicBoolean();
     TestSet.patiently("one is back, or the other has ended too")
-        .until(
-            () -> {
-              back.set(isBack(unavailable));
-              boolean answers = set.mongods().ask(needed).isPresent();
-              silences.set(answers ? 0 : silences.get() + 1);
-              return back.get() || silences.get() > 2;
-            });
+        .until(() -> {
+          back.set(isBack(unavailable));
+          boolean answers = set.mongods().ask(needed).isPresent();
+          silences.set(answers ? 0 : silences.get() + 1);
+          return back.get() || silences.get() > 2;
+        });
     assertThat(back).as("the one that was deleted first is back before the other ends").isTrue();
   }
 
@@ -346,11 +339,10 @@ class RecipeIT {
 
   private void awaitAllRecreated(List<String> before) {
     TestSet.patiently("every pod anew")
-        .until(
-            () -> {
-              List<String> now = set.uids();
-              return now.size() == 3 && now.stream().noneMatch(before::contains);
-            });
+        .until(() -> {
+          List<String> now = set.uids();
+          return now.size() == 3 && now.stream().noneMatch(before::contains);
+        });
     set.awaitWhole(3, 3);
   }
 

@@ -127,11 +127,10 @@ final class Recording implements AutoCloseable {
   /** Waits for something in the history. Fails at once if the clients have ended. */
   void await(String what, Predicate<History> condition) {
     TestSet.patiently(what)
-        .until(
-            () -> {
-              assertThat(clients.isAlive()).as("the clients run: see clients.log").isTrue();
-              return condition.test(history());
-            });
+        .until(() -> {
+          assertThat(clients.isAlive()).as("the clients run: see clients.log").isTrue();
+          return condition.test(history());
+        });
   }
 
   /** Stops the clients, lets them read all lists, and returns the whole history. */

@@ -51,11 +51,10 @@ record ReferenceSet(TestSet members) {
 
   private void secure(MongoClientSettings.Builder settings) {
     authenticate(settings);
-    settings.applyToSslSettings(
-        tls ->
-            tls.enabled(true)
-                .invalidHostNameAllowed(true)
-                .context(Binding.trusting(secret("shop-tls", "ca.crt"))));
+    settings.applyToSslSettings(tls ->
+        tls.enabled(true)
+            .invalidHostNameAllowed(true)
+            .context(Binding.trusting(secret("shop-tls", "ca.crt"))));
   }
 
   /** Connections of another user, which the caller closes. */
@@ -172,23 +171,21 @@ record ReferenceSet(TestSet members) {
    */
   void awaitArchive(Instant time) {
     replicaSets()
-        .forEach(
-            name -> {
-              JsonNode report =
-                  TestSet.patiently("the oplog archive of " + name)
-                      .until(
-                          () -> report(name),
-                          it ->
-                              it.path("windows")
-                                  .valueStream()
-                                  .anyMatch(
-                                      window ->
-                                          window.path("to").asLong() >= time.getEpochSecond()));
-              assertThat(report.path("windows"))
-                  .as("one window for this set, and one for each lost set: %s", report)
-                  .hasSize(1 + report.path("earlier").size());
-              assertThat(report.at("/proof/fault").asString("")).as("the restore test").isEmpty();
-            });
+        .forEach(name -> {
+          JsonNode report =
+              TestSet.patiently("the oplog archive of " + name)
+                  .until(
+                      () -> report(name),
+                      it ->
+                          it.path("windows")
+                              .valueStream()
+                              .anyMatch(
+                                  window -> window.path("to").asLong() >= time.getEpochSecond()));
+          assertThat(report.path("windows"))
+              .as("one window for this set, and one for each lost set: %s", report)
+              .hasSize(1 + report.path("earlier").size());
+          assertThat(report.at("/proof/fault").asString("")).as("the restore test").isEmpty();
+        });
   }
 
   /** Waits until the second repository of every replica set has all writes up to this time. */

@@ -320,7 +320,8 @@ class RehearsalIT {
           """
           sed -i s/21Gi/20Gi/ staging/statefulset.yaml
           kubectl apply -f staging
-          setkeeper status -n staging --context prod --wait""");
+          setkeeper status -n staging --context prod --wait\
+          """);
       assertRejects(staging, application);
       assertThat(staging.secret("shop-auth", "password")).isNotEqualTo(administrator);
 
@@ -367,24 +368,21 @@ class RehearsalIT {
     MongoCollection<Document> people =
         client.getDatabase("shop").getCollection("people").withWriteConcern(WriteConcern.W1);
     var _ = CompletableFuture.runAsync(() -> nodes.cut(nodes.nodeOf(primary), Nodes.Cut.NODES));
-    assertThatThrownBy(
-            () ->
-                TestSet.patiently("the primary's step-down")
-                    .pollDelay(Duration.ZERO)
-                    .pollInterval(Duration.ofMillis(50))
-                    .dontCatchUncaughtExceptions()
-                    .until(
-                        () ->
-                            !people
-                                .insertOne(PersonalData.person(UUID.randomUUID().toString()))
-                                .wasAcknowledged()))
+    assertThatThrownBy(() ->
+            TestSet.patiently("the primary's step-down")
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(50))
+                .dontCatchUncaughtExceptions()
+                .until(() ->
+                    !people
+                        .insertOne(PersonalData.person(UUID.randomUUID().toString()))
+                        .wasAcknowledged()))
         .isInstanceOf(MongoException.class);
     TestSet.patiently("another primary")
-        .until(
-            () ->
-                shop.members().pods().stream()
-                    .flatMap(it -> shop.members().mongods().ask(it).stream())
-                    .anyMatch(Seen::writable));
+        .until(() ->
+            shop.members().pods().stream()
+                .flatMap(it -> shop.members().mongods().ask(it).stream())
+                .anyMatch(Seen::writable));
     nodes.heal(nodes.nodeOf(primary));
     TestSet.patiently("the rollback")
         .until(() -> search(shop, primary, "/data/db/rollback").contains(PersonalData.MARKER));

@@ -38,11 +38,10 @@ class ResizeIT {
     set =
         TestSet.inNamespace("resize")
             .changingPod(it -> it.setTerminationGracePeriodSeconds(180L))
-            .changing(
-                it ->
-                    it.getSpec()
-                        .getVolumeClaimTemplates()
-                        .forEach(pvc -> pvc.getSpec().setStorageClassName(STORAGE_CLASS)))
+            .changing(it ->
+                it.getSpec()
+                    .getVolumeClaimTemplates()
+                    .forEach(pvc -> pvc.getSpec().setStorageClassName(STORAGE_CLASS)))
             .start();
     setkeeper = set.cli();
     set.awaitConverged();

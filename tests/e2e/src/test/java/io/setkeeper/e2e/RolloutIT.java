@@ -45,14 +45,13 @@ class RolloutIT {
   void theHistoryOutlivesEveryPodAndIsNotWrittenWhileNothingHappens() {
     Cli setkeeper = set.clusterCli();
 
-    set.edit(
-        it -> {
-          it.getSpec()
-              .getTemplate()
-              .getMetadata()
-              .setAnnotations(Map.of("kubectl.kubernetes.io/restartedAt", "now"));
-          return it;
-        });
+    set.edit(it -> {
+      it.getSpec()
+          .getTemplate()
+          .getMetadata()
+          .setAnnotations(Map.of("kubectl.kubernetes.io/restartedAt", "now"));
+      return it;
+    });
     List<String> old = set.uids();
     TestSet.patiently("new pods")
         .until(() -> set.uids().size() == 3 && Collections.disjoint(set.uids(), old));
@@ -85,11 +84,9 @@ class RolloutIT {
     new BadRollout(set)
         .stopsAtItsFirstPod(
             () ->
-                change(
-                    it ->
-                        it.setCommand(
-                            Stream.concat(command.stream(), Stream.of("--no-such-option"))
-                                .toList())),
+                change(it ->
+                    it.setCommand(
+                        Stream.concat(command.stream(), Stream.of("--no-such-option")).toList())),
             NOT_RUNNING,
             () -> change(it -> it.setCommand(command)));
   }
@@ -113,11 +110,10 @@ class RolloutIT {
     try (Writer writer = set.startWriter("uninstalled")) {
       set.edit(Legacy::withoutSidecar);
       TestSet.patiently("three pods without a sidecar")
-          .until(
-              () ->
-                  set.pods().size() == 3
-                      && set.pods().stream()
-                          .allMatch(pod -> Containers.of(pod.getSpec()).count() == 1));
+          .until(() ->
+              set.pods().size() == 3
+                  && set.pods().stream()
+                      .allMatch(pod -> Containers.of(pod.getSpec()).count() == 1));
       set.awaitWhole(3, 3);
       writer.awaitMore(20);
       assertThat(writer.finish().missing()).isEmpty();
@@ -133,10 +129,9 @@ class RolloutIT {
   }
 
   private void change(Consumer<Container> how) {
-    set.edit(
-        it -> {
-          how.accept(Containers.named(it.getSpec().getTemplate().getSpec(), "mongo"));
-          return it;
-        });
+    set.edit(it -> {
+      how.accept(Containers.named(it.getSpec().getTemplate().getSpec(), "mongo"));
+      return it;
+    });
   }
 }

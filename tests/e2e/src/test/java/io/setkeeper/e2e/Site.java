@@ -129,11 +129,12 @@ record Site(String name, TwoClusters.Cluster cluster, ReferenceSet shop, Termina
         terminal.run(
             command("status shop")
                 + """
-         || true
-        kubectl get pods -n shop
-        for pod in $(kubectl get pods -o name -n shop); do
-          kubectl logs "$pod" --all-containers --prefix --tail 25 -n shop | grep -vF '/mongo]' || true
-        done""");
+                 || true
+                kubectl get pods -n shop
+                for pod in $(kubectl get pods -o name -n shop); do
+                  kubectl logs "$pod" --all-containers --prefix --tail 25 -n shop | grep -vF '/mongo]' || true
+                done\
+                """);
   }
 
   /** Waits until the status has this role of the site, and this state of the standby. */
@@ -142,12 +143,11 @@ record Site(String name, TwoClusters.Cluster cluster, ReferenceSet shop, Termina
         .shell()
         .setkeeper()
         .at("-n", NAMESPACE, "--context", cluster.context())
-        .awaitStatus(
-            json -> {
-              JsonNode standby = JsonMapper.shared().readTree(json).path("standby");
-              return standby.path("role").asString("").equals(role)
-                  && standby.path("state").asString("").equals(state);
-            });
+        .awaitStatus(json -> {
+          JsonNode standby = JsonMapper.shared().readTree(json).path("standby");
+          return standby.path("role").asString("").equals(role)
+              && standby.path("state").asString("").equals(state);
+        });
   }
 
   /** Waits until this site has the primary and all votes, among this many healthy members. */

@@ -127,10 +127,9 @@ class SnapshotIT {
         .contains(SNAPSHOT_CLASS, "not found");
     assertThat(setkeeper.run("status").out()).contains("The VolumeSnapshot has failed");
     TestSet.patiently("an Event")
-        .until(
-            () ->
-                set.events().stream()
-                    .anyMatch(event -> "BackupSnapshotFailed".equals(event.getReason())));
+        .until(() ->
+            set.events().stream()
+                .anyMatch(event -> "BackupSnapshotFailed".equals(event.getReason())));
   }
 
   @Test

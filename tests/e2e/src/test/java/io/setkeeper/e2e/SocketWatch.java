@@ -122,10 +122,9 @@ final class SocketWatch implements AutoCloseable {
   private boolean restoresTheSet(Pod pod) {
     return Containers.of(pod.getSpec())
         .flatMap(it -> it.getEnv().stream())
-        .anyMatch(
-            it ->
-                it.getName().equals("SETKEEPER_BACKUP_OF")
-                    && String.valueOf(it.getValue()).startsWith(set.namespace() + "/"));
+        .anyMatch(it ->
+            it.getName().equals("SETKEEPER_BACKUP_OF")
+                && String.valueOf(it.getValue()).startsWith(set.namespace() + "/"));
   }
 
   private List<ListeningSocket> sockets(Pod pod) {
@@ -237,10 +236,9 @@ final class SocketWatch implements AutoCloseable {
   private static MongoClientSettings anonymous(int port, boolean hasTls) {
     return MongoClientSettings.builder()
         .applicationName("setkeeper-e2e")
-        .applyToClusterSettings(
-            it ->
-                it.hosts(List.of(new ServerAddress("127.0.0.1", port)))
-                    .serverSelectionTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS))
+        .applyToClusterSettings(it ->
+            it.hosts(List.of(new ServerAddress("127.0.0.1", port)))
+                .serverSelectionTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS))
         .applyToSocketSettings(it -> it.readTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS))
         .applyToSslSettings(
             it -> it.enabled(hasTls).invalidHostNameAllowed(true).context(trustingAll()))

@@ -235,10 +235,9 @@ class StorageIT {
     TestSet.patiently("the Event " + event)
         .pollInterval(Duration.ofSeconds(10))
         .pollDelay(Duration.ZERO)
-        .until(
-            () -> {
-              System.out.println(setkeeper.ok("maintain"));
-              return !shop.events(event).isEmpty();
-            });
+        .until(() -> {
+          System.out.println(setkeeper.ok("maintain"));
+          return !shop.events(event).isEmpty();
+        });
   }
 }

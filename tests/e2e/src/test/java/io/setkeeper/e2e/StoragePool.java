@@ -145,12 +145,11 @@ final class StoragePool implements AutoCloseable {
     String resturl = url().orElseThrow();
     String storageClass = provisioner.substring(provisioner.indexOf('/') + 1);
     return TestSet.inNamespace(namespace)
-        .editingRecipe(
-            text ->
-                text.replace("http://<heketi-rest-url>", resturl)
-                    .replace("kubernetes.io/glusterfs", provisioner)
-                    .replace("name: fast", "name: " + storageClass)
-                    .replace("storage-class: \"fast\"", "storage-class: " + storageClass));
+        .editingRecipe(text ->
+            text.replace("http://<heketi-rest-url>", resturl)
+                .replace("kubernetes.io/glusterfs", provisioner)
+                .replace("name: fast", "name: " + storageClass)
+                .replace("storage-class: \"fast\"", "storage-class: " + storageClass));
   }
 
   /** The resturl that the service printed. */

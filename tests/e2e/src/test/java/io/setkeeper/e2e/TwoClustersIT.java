@@ -208,9 +208,8 @@ class TwoClustersIT {
                               journal.result("upgrade.command"), "setkeeper upgrade", "--finish")));
           UpgradeIT.runs(prod.set(), next, next);
           assertThat(dr.set().pods())
-              .map(
-                  it ->
-                      dr.set().mongods().run(it, new Document("buildInfo", 1)).getString("version"))
+              .map(it ->
+                  dr.set().mongods().run(it, new Document("buildInfo", 1)).getString("version"))
               .hasSize(3)
               .allMatch(it -> it.startsWith(next + "."));
           applyAgain(prod, dr);

@@ -149,21 +149,18 @@ class UnattendedIT {
     await("the end", () -> Instant.now().isAfter(end));
     assertThat(shop.containers()).isEqualTo(containers);
     sidecarMemory()
-        .forEach(
-            (pod, now) ->
-                assertThat(now)
-                    .as("KiB of the sidecar of %s", pod)
-                    .isLessThan(before.getOrDefault(pod, 0L) * 11 / 10));
+        .forEach((pod, now) ->
+            assertThat(now)
+                .as("KiB of the sidecar of %s", pod)
+                .isLessThan(before.getOrDefault(pod, 0L) * 11 / 10));
   }
 
   private Map<String, Long> sidecarMemory() {
     Map<String, Long> all = new TreeMap<>();
     set.pods()
-        .forEach(
-            it ->
-                all.put(
-                    it.getMetadata().getName(),
-                    ContainerProcess.of(it, "setkeeper").residentKiB()));
+        .forEach(it ->
+            all.put(
+                it.getMetadata().getName(), ContainerProcess.of(it, "setkeeper").residentKiB()));
     figure("the sidecars' memory in KiB " + all);
     return all;
   }

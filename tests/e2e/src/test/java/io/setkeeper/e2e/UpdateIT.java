@@ -173,15 +173,14 @@ class UpdateIT {
   /** Waits for three ready pods, of which these have the older images and the others none. */
   private void awaitOldPods(String... names) {
     TestSet.patiently("the older build in " + List.of(names))
-        .untilAsserted(
-            () -> {
-              List<Pod> pods = set.pods();
-              assertThat(pods).hasSize(3).noneMatch(Pod::isMarkedForDeletion);
-              assertThat(pods)
-                  .filteredOn(UpdateIT::hasAnOldImage)
-                  .map(it -> it.getMetadata().getName())
-                  .containsExactly(names);
-            });
+        .untilAsserted(() -> {
+          List<Pod> pods = set.pods();
+          assertThat(pods).hasSize(3).noneMatch(Pod::isMarkedForDeletion);
+          assertThat(pods)
+              .filteredOn(UpdateIT::hasAnOldImage)
+              .map(it -> it.getMetadata().getName())
+              .containsExactly(names);
+        });
     set.awaitConverged();
   }
 

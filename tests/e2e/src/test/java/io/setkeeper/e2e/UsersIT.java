@@ -61,19 +61,18 @@ class UsersIT {
     declared.awaitRoute("ops", "ops");
 
     TestSet.patiently("a healthy set with these problems")
-        .untilAsserted(
-            () -> {
-              Run status = set.cli().run("status");
-              assertThat(status.out())
-                  .contains(
-                      "Secret missing does not exist",
-                      "ends in a line break",
-                      "Write readWrite@story",
-                      "user ann@admin: it exists",
-                      "role hers@admin: it exists",
-                      "Correct Secret typo");
-              assertThat(status.exitCode()).isZero();
-            });
+        .untilAsserted(() -> {
+          Run status = set.cli().run("status");
+          assertThat(status.out())
+              .contains(
+                  "Secret missing does not exist",
+                  "ends in a line break",
+                  "Write readWrite@story",
+                  "user ann@admin: it exists",
+                  "role hers@admin: it exists",
+                  "Correct Secret typo");
+          assertThat(status.exitCode()).isZero();
+        });
     role("typo", "find");
     TestSet.patiently("the corrected role")
         .until(() -> declared.stored("system.roles").containsKey("admin.typo"));
@@ -90,14 +89,13 @@ class UsersIT {
     Shell.of(setkeeper).follow(status, "kubectl patch secret ops");
 
     TestSet.patiently("the options, and no more advice")
-        .untilAsserted(
-            () -> {
-              assertThat(declared.connection("ops", "uri"))
-                  .isEqualTo(before + "&connectTimeoutMS=3000&heartbeatFrequencyMS=2000");
-              assertThat(setkeeper.run("status").out())
-                  .contains("connection Secret ops-connection")
-                  .doesNotContain("kubectl patch");
-            });
+        .untilAsserted(() -> {
+          assertThat(declared.connection("ops", "uri"))
+              .isEqualTo(before + "&connectTimeoutMS=3000&heartbeatFrequencyMS=2000");
+          assertThat(setkeeper.run("status").out())
+              .contains("connection Secret ops-connection")
+              .doesNotContain("kubectl patch");
+        });
   }
 
   private void changesByHandAreUndoneAlsoByTheNextPrimary() {
@@ -109,10 +107,9 @@ class UsersIT {
             + " ['top']}]}");
     run("{replSetStepDown: 60}");
     TestSet.patiently("explain shows the repair")
-        .untilAsserted(
-            () ->
-                assertThat(set.cli().run("explain").out())
-                    .contains("Updating role clerk@admin", "in its password and roles"));
+        .untilAsserted(() ->
+            assertThat(set.cli().run("explain").out())
+                .contains("Updating role clerk@admin", "in its password and roles"));
 
     set.annotate(Annotations.PAUSED, "false");
 

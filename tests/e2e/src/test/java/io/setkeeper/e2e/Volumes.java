@@ -77,10 +77,9 @@ record Volumes(TestSet set) {
 
   private static boolean owns(StatefulSet set, List<Pod> pods) {
     return pods.stream()
-        .allMatch(
-            pod ->
-                pod.getMetadata().getOwnerReferences().stream()
-                    .anyMatch(owner -> owner.getUid().equals(set.getMetadata().getUid())));
+        .allMatch(pod ->
+            pod.getMetadata().getOwnerReferences().stream()
+                .anyMatch(owner -> owner.getUid().equals(set.getMetadata().getUid())));
   }
 
   private List<String> revisions() {

@@ -59,19 +59,18 @@ class BackupGapIT {
       await()
           .atMost(Duration.ofMinutes(5))
           .pollInterval(Duration.ofSeconds(2))
-          .until(
-              () -> {
-                if (Backups.isLocked(member)) {
-                  // The process was stopped during a base backup.
-                  member.getDatabase("admin").runCommand(new Document("fsyncUnlock", 1));
-                }
-                client
-                    .getDatabase("shop")
-                    .getCollection("scans")
-                    .insertOne(new Document("scan", new byte[1024 * 1024]));
-                return Stream.of(first, other, member)
-                    .allMatch(it -> oldestSecond(it) > second.getEpochSecond());
-              });
+          .until(() -> {
+            if (Backups.isLocked(member)) {
+              // The process was stopped during a base backup.
+              member.getDatabase("admin").runCommand(new Document("fsyncUnlock", 1));
+            }
+            client
+                .getDatabase("shop")
+                .getCollection("scans")
+                .insertOne(new Document("scan", new byte[1024 * 1024]));
+            return Stream.of(first, other, member)
+                .allMatch(it -> oldestSecond(it) > second.getEpochSecond());
+          });
     }
   }
 

@@ -34,7 +34,8 @@ class BackupsOfClusterIT {
          {"name": "mongo", "image": "mongo", "command": ["mongod", "--replSet", "rs0"]},
          {"name": "backup", "image": "mongo", "command": ["java"],
           "envFrom": [{"secretRef": {"name": "backup"}}],
-          "env": [{"name": "SETKEEPER_BACKUP_OF", "value": "shop/mongo"}]}]}}}}""";
+          "env": [{"name": "SETKEEPER_BACKUP_OF", "value": "shop/mongo"}]}]}}}}\
+      """;
 
   @Test
   void theBucketIsListedWithTheSetsSecretOrElseWhatThePodsReport(@TempDir Path directory)
@@ -45,9 +46,8 @@ class BackupsOfClusterIT {
       variables.put("RESTIC_PASSWORD", "open-sesame");
       saveACopy(directory, variables);
       ObjectNode secret = Json.object();
-      variables.forEach(
-          (name, value) ->
-              Json.with(secret, "data").put(name, value.getBytes(StandardCharsets.UTF_8)));
+      variables.forEach((name, value) ->
+          Json.with(secret, "data").put(name, value.getBytes(StandardCharsets.UTF_8)));
       var _ =
           api.with(SETS, "{\"items\": [%s]}".formatted(SET))
               .with(SETS + "/mongo", SET)

@@ -122,17 +122,15 @@ class ChartLikeCreateIT {
 
   private static Map<String, JsonNode> compared(List<JsonNode> objects) {
     Map<String, JsonNode> parts = new TreeMap<>();
-    objects.forEach(
-        it ->
-            parts.put(
-                Json.text(it, "kind") + " " + Json.name(it),
-                it.path(it.has("spec") ? "spec" : "rules")));
+    objects.forEach(it ->
+        parts.put(
+            Json.text(it, "kind") + " " + Json.name(it),
+            it.path(it.has("spec") ? "spec" : "rules")));
     parts
         .keySet()
-        .removeIf(
-            it ->
-                !it.matches(
-                    "(Certificate|Issuer) .*|Service .*-external|.*-users|.*-connection|.*-active"));
+        .removeIf(it ->
+            !it.matches(
+                "(Certificate|Issuer) .*|Service .*-external|.*-users|.*-connection|.*-active"));
     return parts;
   }
 }

@@ -140,36 +140,34 @@ class ClusterDayTwoIT {
     String uri = uri();
 
     CompletableFuture<Void> rotations =
-        CompletableFuture.runAsync(
-            () -> {
-              setkeeper.killAt("shop-shard-0: Replacing", "rotate", "key-file", PATIENCE);
-              assertThat(setkeeper.ok("rotate", "key-file", PATIENCE))
-                  .containsSubsequence(
-                      "is already in progress",
-                      "shop-router: Replacing",
-                      "Removed the previous key",
-                      "shop-config: Replacing",
-                      "shop-shard-0: Replacing",
-                      "shop-router: Replacing");
-              setkeeper.killAt("shop-config: Replacing", "rotate", "password", PATIENCE);
-              assertThat(setkeeper.ok("rotate", "password", PATIENCE))
-                  .containsSubsequence("is already in progress", "shop-shard-0: Replacing")
-                  .doesNotContain("shop-router");
-              setkeeper.ok("rotate", "password", "--user=app", PATIENCE);
-            });
+        CompletableFuture.runAsync(() -> {
+          setkeeper.killAt("shop-shard-0: Replacing", "rotate", "key-file", PATIENCE);
+          assertThat(setkeeper.ok("rotate", "key-file", PATIENCE))
+              .containsSubsequence(
+                  "is already in progress",
+                  "shop-router: Replacing",
+                  "Removed the previous key",
+                  "shop-config: Replacing",
+                  "shop-shard-0: Replacing",
+                  "shop-router: Replacing");
+          setkeeper.killAt("shop-config: Replacing", "rotate", "password", PATIENCE);
+          assertThat(setkeeper.ok("rotate", "password", PATIENCE))
+              .containsSubsequence("is already in progress", "shop-shard-0: Replacing")
+              .doesNotContain("shop-router");
+          setkeeper.ok("rotate", "password", "--user=app", PATIENCE);
+        });
     List<MongoException> failures = new ArrayList<>();
     await()
         .pollInterval(Duration.ofMillis(500))
         .atMost(Duration.ofMinutes(20))
-        .until(
-            () -> {
-              try {
-                logInAndWrite(uri);
-              } catch (MongoException e) {
-                failures.add(e);
-              }
-              return rotations.isDone();
-            });
+        .until(() -> {
+          try {
+            logInAndWrite(uri);
+          } catch (MongoException e) {
+            failures.add(e);
+          }
+          return rotations.isDone();
+        });
     rotations.join();
 
     logInAndWrite(uri());

@@ -45,11 +45,10 @@ class ClusterUpgradeAndRestoreIT {
     upgrade(original);
 
     TestSet.patiently("advice from every server")
-        .untilAsserted(
-            () ->
-                assertThat(step("advise", "--all"))
-                    .contains("cluster/shop ")
-                    .doesNotContain("Not read", "getLog"));
+        .untilAsserted(() ->
+            assertThat(step("advise", "--all"))
+                .contains("cluster/shop ")
+                .doesNotContain("Not read", "getLog"));
     admitAnonymousClients(original, "default", "before", "after", "anonymous");
   }
 

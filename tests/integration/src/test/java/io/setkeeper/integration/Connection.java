@@ -51,11 +51,10 @@ final class Connection implements AutoCloseable {
   JsonNode awaitLine(String what, Predicate<JsonNode> wanted) {
     await(what)
         .atMost(Duration.ofMinutes(2))
-        .untilAsserted(
-            () ->
-                assertThat(!lines.isEmpty() && wanted.test(lines.getLast()))
-                    .as("%s%n%s", lines, words())
-                    .isTrue());
+        .untilAsserted(() ->
+            assertThat(!lines.isEmpty() && wanted.test(lines.getLast()))
+                .as("%s%n%s", lines, words())
+                .isTrue());
     return lines.getLast();
   }
 

@@ -39,7 +39,8 @@ class DeleteSetIT {
     set.cli().up("-f", files.toString(), "-f", files.resolve("private").toString());
     shell.ok(
         """
-        echo '{"apiVersion": "coordination.k8s.io/v1", "kind": "Lease", "metadata": {"name": "shop-rehearsal"}}' | kubectl create -n shop -f -""");
+        echo '{"apiVersion": "coordination.k8s.io/v1", "kind": "Lease", "metadata": {"name": "shop-rehearsal"}}' | kubectl create -n shop -f -\
+        """);
     assertThat(shell.ok(LIST)).contains("data-shop-0", "shop-setkeeper", "secret/shop-migrator");
     String command =
         Printed.block(

@@ -87,11 +87,10 @@ class DiagnosisIT {
 
     String status = awaitStatus("TLS handshakes with shop-2 fail");
     assertThat(List.of(status, set.clusterCli().status(), set.clusterCli().ok("explain")))
-        .allSatisfy(
-            it ->
-                assertThat(it)
-                    .contains("secret/shop-tls", "the TLS handshake fails", "may be working")
-                    .doesNotContain("DOWN", "recover-from"));
+        .allSatisfy(it ->
+            assertThat(it)
+                .contains("secret/shop-tls", "the TLS handshake fails", "may be working")
+                .doesNotContain("DOWN", "recover-from"));
     assertThat(set.cli().ok("logs", "shop-2", "-c", "setkeeper"))
         .contains("may be working")
         .doesNotContain("recover-from");

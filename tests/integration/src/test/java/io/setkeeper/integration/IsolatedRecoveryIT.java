@@ -126,10 +126,9 @@ class IsolatedRecoveryIT {
     Path repository = set.directory().resolve("new");
     // The test's CA is not Setkeeper's, and the key file's rotation has tests of its own.
     said.lines()
-        .filter(
-            it ->
-                it.matches("  (setkeeper|kubectl|uri=).*")
-                    && !it.matches(".*rotate (certificates|key-file).*"))
+        .filter(it ->
+            it.matches("  (setkeeper|kubectl|uri=).*")
+                && !it.matches(".*rotate (certificates|key-file).*"))
         .forEach(it -> type(it, repository));
     try (MongoClient client = set.as("keeper:" + set.secret("mongo-users", "password")).connect()) {
       assertThat(ids(client, "orders")).containsExactly("wanted");

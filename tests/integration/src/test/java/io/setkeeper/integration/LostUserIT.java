@@ -132,15 +132,14 @@ class LostUserIT {
 
   private void awaitRepair() {
     eventually()
-        .untilAsserted(
-            () -> {
-              try (MongoClient sidecar = asSidecar();
-                  MongoClient app = open("shop-app", "shop", set.secret("shop-app", "password"))) {
-                run(sidecar, "admin", "{usersInfo: 1}");
-                run(app, "shop", "{count: 'orders'}");
-              }
-              assertThat(set.clusterCli().ok("status")).containsPattern("ready +user shop-app");
-            });
+        .untilAsserted(() -> {
+          try (MongoClient sidecar = asSidecar();
+              MongoClient app = open("shop-app", "shop", set.secret("shop-app", "password"))) {
+            run(sidecar, "admin", "{usersInfo: 1}");
+            run(app, "shop", "{count: 'orders'}");
+          }
+          assertThat(set.clusterCli().ok("status")).containsPattern("ready +user shop-app");
+        });
   }
 
   private MongoClient asSidecar() {

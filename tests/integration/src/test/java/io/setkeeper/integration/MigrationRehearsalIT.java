@@ -178,20 +178,19 @@ class MigrationRehearsalIT {
         MongoDatabase local = client.getDatabase("local");
         await()
             .atMost(Run.SHORT)
-            .untilAsserted(
-                () -> {
-                  assertThat(
-                          local
-                              .runCommand(new Document("collStats", "oplog.rs"))
-                              .get("maxSize", Number.class)
-                              .longValue())
-                      .isEqualTo(mebibytes << 20);
-                  assertThat(
-                          local
-                              .runCommand(new Document("serverStatus", 1))
-                              .get("oplogTruncation", Document.class))
-                      .containsEntry("oplogMinRetentionHours", hours);
-                });
+            .untilAsserted(() -> {
+              assertThat(
+                      local
+                          .runCommand(new Document("collStats", "oplog.rs"))
+                          .get("maxSize", Number.class)
+                          .longValue())
+                  .isEqualTo(mebibytes << 20);
+              assertThat(
+                      local
+                          .runCommand(new Document("serverStatus", 1))
+                          .get("oplogTruncation", Document.class))
+                  .containsEntry("oplogMinRetentionHours", hours);
+            });
       }
     }
   }

@@ -180,16 +180,15 @@ class RouterIT {
     await()
         .atMost(TIMEOUT)
         .pollInterval(Duration.ofMillis(300))
-        .untilAsserted(
-            () -> {
-              ClusterDecision decision =
-                  ClusterReconciler.decide(reader.read(ClusterLayout.of("shop", parts)), "leaving");
-              String outcome =
-                  decision instanceof ClusterDecision.Act act
-                      ? router().perform(act.action()).toString()
-                      : "";
-              assertThat(decision.reason() + outcome).contains(reason);
-            });
+        .untilAsserted(() -> {
+          ClusterDecision decision =
+              ClusterReconciler.decide(reader.read(ClusterLayout.of("shop", parts)), "leaving");
+          String outcome =
+              decision instanceof ClusterDecision.Act act
+                  ? router().perform(act.action()).toString()
+                  : "";
+          assertThat(decision.reason() + outcome).contains(reason);
+        });
   }
 
   private void startCluster() throws IOException {
@@ -205,13 +204,12 @@ class RouterIT {
           "--replSet=" + name,
           "--dbpath=" + Files.createDirectory(directory.resolve(name)));
     }
-    sets.forEach(
-        name ->
-            run(
-                name,
-                "admin",
-                "{replSetInitiate: {_id: '%s', configsvr: %s, members: [{_id: 0, host: '%s'}]}}"
-                    .formatted(name, name.equals("cfg"), address(name))));
+    sets.forEach(name ->
+        run(
+            name,
+            "admin",
+            "{replSetInitiate: {_id: '%s', configsvr: %s, members: [{_id: 0, host: '%s'}]}}"
+                .formatted(name, name.equals("cfg"), address(name))));
     start(
         "router",
         ClusterRole.ROUTER,

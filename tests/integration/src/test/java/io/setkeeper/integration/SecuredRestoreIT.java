@@ -172,12 +172,10 @@ class SecuredRestoreIT {
     assertThat(orders.ids()).containsExactlyInAnyOrder("wanted", "new");
     assertThat(oldVolumes)
         .hasSize(3)
-        .allSatisfy(
-            volume -> {
-              String path =
-                  set.kubectl().ok("get", "pv", volume, "-o=jsonpath={.spec.hostPath.path}");
-              assertThat(Path.of(path, "WiredTiger.wt")).isNotEmptyFile();
-            });
+        .allSatisfy(volume -> {
+          String path = set.kubectl().ok("get", "pv", volume, "-o=jsonpath={.spec.hostPath.path}");
+          assertThat(Path.of(path, "WiredTiger.wt")).isNotEmptyFile();
+        });
   }
 
   /** At the target time, the set had another password, key file and CA. */

@@ -111,13 +111,12 @@ class ShardedRestoreIT {
   private void chooseASecondOfTransfers(Bank bank) {
     AtomicBoolean shouldContinue = new AtomicBoolean(true);
     CompletableFuture<Void> teller =
-        CompletableFuture.runAsync(
-            () -> {
-              while (shouldContinue.get()) {
-                bank.transfer(TELLER, acknowledged.get());
-                acknowledged.incrementAndGet();
-              }
-            });
+        CompletableFuture.runAsync(() -> {
+          while (shouldContinue.get()) {
+            bank.transfer(TELLER, acknowledged.get());
+            acknowledged.incrementAndGet();
+          }
+        });
     try {
       before =
           Awaitility.await().atMost(Duration.ofMinutes(1)).until(acknowledged::get, it -> it > 5);
@@ -153,10 +152,9 @@ class ShardedRestoreIT {
       new Bank(copy).transfer("copy", 1);
       Awaitility.await()
           .atMost(Duration.ofMinutes(1))
-          .untilAsserted(
-              () ->
-                  assertThat(hosts(copy))
-                      .allMatch(it -> it.contains(",") && !it.contains(".default.")));
+          .untilAsserted(() ->
+              assertThat(hosts(copy))
+                  .allMatch(it -> it.contains(",") && !it.contains(".default.")));
       assertThat(hosts(original)).singleElement().asString().contains(".default.");
       assertThat(new Bank(original).audit().transfers()).containsOnlyKeys(TELLER);
     }

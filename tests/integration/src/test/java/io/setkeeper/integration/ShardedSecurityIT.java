@@ -141,11 +141,10 @@ class ShardedSecurityIT {
   private static void removeSecurity(JsonNode node) {
     node.forEach(ShardedSecurityIT::removeSecurity);
     if (node instanceof ArrayNode list) {
-      list.removeIf(
-          it ->
-              it.isString()
-                  ? it.asString().matches(SECURITY_OPTIONS)
-                  : Json.text(it, "name").matches(SECURITY_ITEMS));
+      list.removeIf(it ->
+          it.isString()
+              ? it.asString().matches(SECURITY_OPTIONS)
+              : Json.text(it, "name").matches(SECURITY_ITEMS));
     } else if (node instanceof ObjectNode object) {
       object.removeIf(it -> it.isArray() && it.isEmpty());
     }

@@ -49,12 +49,11 @@ class SingleMemberBackupIT {
       large.insertMany(IntStream.range(0, 3000).mapToObj(id -> noise().append("_id", id)).toList());
       AtomicBoolean writes = new AtomicBoolean(true);
       Future<?> writer =
-          threads.submit(
-              () -> {
-                for (int i = 0; writes.get(); i++) {
-                  large.replaceOne(new Document("_id", i * 7 % 3000), noise());
-                }
-              });
+          threads.submit(() -> {
+            for (int i = 0; writes.get(); i++) {
+              large.replaceOne(new Document("_id", i * 7 % 3000), noise());
+            }
+          });
       try {
         assertThat(set.cli().ok("backup", "now"))
             .contains("It paused the writes for", "found identical data");
@@ -84,11 +83,9 @@ class SingleMemberBackupIT {
 
       BsonDocument delay = BsonDocument.parse("{getParameter: 1, syncdelay: 1}");
       TestSet.patiently("writes and checkpoints")
-          .until(
-              () ->
-                  !Backups.isLocked(client)
-                      && member(client).run("admin", delay).getNumber("syncdelay").intValue()
-                          == 60);
+          .until(() ->
+              !Backups.isLocked(client)
+                  && member(client).run("admin", delay).getNumber("syncdelay").intValue() == 60);
     }
   }
 

@@ -90,19 +90,18 @@ class SingleMemberIT {
   @Order(1)
   void theSidecarsReportGivesTheSameStatusAsAQueryOfItsMongod() {
     TestSet.patiently("the same status from both sources")
-        .untilAsserted(
-            () -> {
-              ObjectNode reported = (ObjectNode) Status.of(set.clusterCli());
-              ObjectNode queried =
-                  Json.parse(set.clusterCli().run("status", "--direct", "-o", "json").out());
-              assertThat(Json.text(reported, "source")).isEqualTo("sidecars");
-              assertThat(reported.at("/vitals/certificateExpiry"))
-                  .isEqualTo(queried.at("/vitals/certificateExpiry"));
-              // The free space of the machine's disk differs in each reading.
-              List<String> varying = List.of("source", "vitals", "warnings");
-              assertThat(reported.remove(varying).toPrettyString())
-                  .isEqualTo(queried.remove(varying).toPrettyString());
-            });
+        .untilAsserted(() -> {
+          ObjectNode reported = (ObjectNode) Status.of(set.clusterCli());
+          ObjectNode queried =
+              Json.parse(set.clusterCli().run("status", "--direct", "-o", "json").out());
+          assertThat(Json.text(reported, "source")).isEqualTo("sidecars");
+          assertThat(reported.at("/vitals/certificateExpiry"))
+              .isEqualTo(queried.at("/vitals/certificateExpiry"));
+          // The free space of the machine's disk differs in each reading.
+          List<String> varying = List.of("source", "vitals", "warnings");
+          assertThat(reported.remove(varying).toPrettyString())
+              .isEqualTo(queried.remove(varying).toPrettyString());
+        });
   }
 
   @Test

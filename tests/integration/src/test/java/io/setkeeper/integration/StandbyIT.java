@@ -160,16 +160,15 @@ class StandbyIT {
   private static void awaitChain(MongoClient client, int active, int standby) {
     TestSet.patiently("one oplog stream, from a secondary")
         .during(Duration.ofSeconds(3))
-        .untilAsserted(
-            () -> {
-              List<Document> members = members(client);
-              assertThat(members).hasSize(4);
-              assertThat(members.subList(standby, standby + 2))
-                  .extracting(it -> it.getString("syncSourceHost"))
-                  .containsExactly(
-                      members.get(secondary(members, active)).getString("name"),
-                      members.get(standby).getString("name"));
-            });
+        .untilAsserted(() -> {
+          List<Document> members = members(client);
+          assertThat(members).hasSize(4);
+          assertThat(members.subList(standby, standby + 2))
+              .extracting(it -> it.getString("syncSourceHost"))
+              .containsExactly(
+                  members.get(secondary(members, active)).getString("name"),
+                  members.get(standby).getString("name"));
+        });
   }
 
   private static int secondary(List<Document> members, int active) {

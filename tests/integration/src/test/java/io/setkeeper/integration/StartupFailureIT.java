@@ -92,13 +92,12 @@ class StartupFailureIT {
         .statefulSets()
         .inNamespace("default")
         .withName("tea")
-        .edit(
-            tea -> {
-              Container mongod = Containers.named(tea.getSpec().getTemplate().getSpec(), "mongod");
-              mongod.setCommand(List.of("mongod", "--replSet", "rs0", "--nosuchflag"));
-              mongod.setTerminationMessagePolicy("FallbackToLogsOnError");
-              return tea;
-            });
+        .edit(tea -> {
+          Container mongod = Containers.named(tea.getSpec().getTemplate().getSpec(), "mongod");
+          mongod.setCommand(List.of("mongod", "--replSet", "rs0", "--nosuchflag"));
+          mongod.setTerminationMessagePolicy("FallbackToLogsOnError");
+          return tea;
+        });
 
     Status.await(
         setkeeper,
@@ -107,12 +106,11 @@ class StartupFailureIT {
                 && status.path("keeper").path("reason").asString().contains(why));
     assertThat(setkeeper.ok("explain")).contains("unknown: it exited " + why, "Correct them in");
     TestSet.patiently("the Event")
-        .untilAsserted(
-            () ->
-                assertThat(set.events())
-                    .filteredOn(event -> event.getReason().equals("MongodEnded"))
-                    .filteredOn(event -> event.getInvolvedObject().getName().equals("tea-0"))
-                    .anyMatch(event -> event.getMessage().contains(why)));
+        .untilAsserted(() ->
+            assertThat(set.events())
+                .filteredOn(event -> event.getReason().equals("MongodEnded"))
+                .filteredOn(event -> event.getInvolvedObject().getName().equals("tea-0"))
+                .anyMatch(event -> event.getMessage().contains(why)));
   }
 
   @Test

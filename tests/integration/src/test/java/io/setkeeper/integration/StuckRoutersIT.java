@@ -116,11 +116,10 @@ class StuckRoutersIT {
 
   /** A router reloads the list when a command names an unknown shard, and then refuses it. */
   private static Throwable reloadTheShardList(MongoClient router) {
-    return catchThrowable(
-        () ->
-            router
-                .getDatabase("admin")
-                .runCommand(new Document("killOp", 1).append("op", "unknown:1")));
+    return catchThrowable(() ->
+        router
+            .getDatabase("admin")
+            .runCommand(new Document("killOp", 1).append("op", "unknown:1")));
   }
 
   @Test

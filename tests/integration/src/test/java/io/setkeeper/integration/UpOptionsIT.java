@@ -95,12 +95,8 @@ class UpOptionsIT {
   private static void writeInATransaction(String uri) {
     try (MongoClient client = MongoClients.create(uri);
         ClientSession session = client.startSession()) {
-      session.withTransaction(
-          () ->
-              client
-                  .getDatabase("shop")
-                  .getCollection("orders")
-                  .insertOne(session, new Document()));
+      session.withTransaction(() ->
+          client.getDatabase("shop").getCollection("orders").insertOne(session, new Document()));
     }
   }
 

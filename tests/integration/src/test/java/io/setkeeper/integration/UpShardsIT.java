@@ -129,12 +129,11 @@ class UpShardsIT {
             "Add --shards N",
             "--shards=1 --mongod-option=replSet=a",
             "can't set --replSet")
-        .forEach(
-            (options, message) -> {
-              Run run = setkeeper.run(("up -d --mongod=standin " + options).split(" ", -1));
-              assertThat(run.out()).contains(message);
-              assertThat(run.exitCode()).isEqualTo(2);
-            });
+        .forEach((options, message) -> {
+          Run run = setkeeper.run(("up -d --mongod=standin " + options).split(" ", -1));
+          assertThat(run.out()).contains(message);
+          assertThat(run.exitCode()).isEqualTo(2);
+        });
     assertThat(setkeeper.state()).doesNotExist();
   }
 }

@@ -59,13 +59,12 @@ public record Cli(
    */
   public static Cli sandbox(Path home, Path state) {
     return new Cli(Cli::built, List.of("--state", state.toString()), Run.LONG, true)
-        .changing(
-            builder -> {
-              builder.redirectErrorStream(true);
-              builder.environment().put("HOME", home.toString());
-              builder.environment().remove("XDG_STATE_HOME");
-              builder.environment().remove("XDG_CACHE_HOME");
-            });
+        .changing(builder -> {
+          builder.redirectErrorStream(true);
+          builder.environment().put("HOME", home.toString());
+          builder.environment().remove("XDG_STATE_HOME");
+          builder.environment().remove("XDG_CACHE_HOME");
+        });
   }
 
   private static ProcessBuilder built() {

@@ -29,7 +29,8 @@ public final class OpenIdIssuer implements AutoCloseable {
     RSAPublicKey key = (RSAPublicKey) signer.certificate().getPublicKey();
     keys.add(
         """
-        {"kty": "RSA", "alg": "RS256", "use": "sig", "kid": "own", "n": "%s", "e": "%s"}"""
+        {"kty": "RSA", "alg": "RS256", "use": "sig", "kid": "own", "n": "%s", "e": "%s"}\
+        """
             .formatted(
                 encode(key.getModulus().toByteArray()),
                 encode(key.getPublicExponent().toByteArray())));

@@ -57,8 +57,7 @@ public final class Printed {
     return found
         .filter(candidate -> Stream.of(parts).allMatch(candidate::contains))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new AssertionError("No %s with %s in:%n%s".formatted(kind, List.of(parts), text)));
+        .orElseThrow(() ->
+            new AssertionError("No %s with %s in:%n%s".formatted(kind, List.of(parts), text)));
   }
 }

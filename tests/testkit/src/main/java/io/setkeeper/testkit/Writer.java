@@ -127,11 +127,10 @@ public final class Writer implements AutoCloseable {
   private void awaitAcknowledged(int writes) {
     await("acknowledged writes")
         .atMost(timeout)
-        .until(
-            () -> {
-              require(client.process().isAlive(), "has exited");
-              return acknowledged().size() >= writes;
-            });
+        .until(() -> {
+          require(client.process().isAlive(), "has exited");
+          return acknowledged().size() >= writes;
+        });
   }
 
   /** Stops the client after it has read back what it wrote. */

@@ -34,20 +34,18 @@ class EmbeddedCliTest {
   private static void awaitFailedThread(ClassLoader contextLoader) {
     Thread failing =
         Thread.ofVirtual()
-            .unstarted(
-                () -> {
-                  throw new IllegalStateException("closed");
-                });
+            .unstarted(() -> {
+              throw new IllegalStateException("closed");
+            });
     failing.setContextClassLoader(contextLoader);
     await()
-        .until(
-            () -> {
-              if (failing.getState() == Thread.State.TERMINATED) {
-                return true;
-              }
-              failing.start();
-              failing.join();
-              return false;
-            });
+        .until(() -> {
+          if (failing.getState() == Thread.State.TERMINATED) {
+            return true;
+          }
+          failing.start();
+          failing.join();
+          return false;
+        });
   }
 }

@@ -133,11 +133,10 @@ class PropertyTest {
   @Test
   void anEnumerationHasEveryInputOnce() {
     List<String> inputs = new ArrayList<>();
-    Property.enumerate(
-        any -> {
-          int size = any.number(1, 2);
-          inputs.add(size + " " + any.list(size - 1, size, each -> each.oneOf(List.of("a", "b"))));
-        });
+    Property.enumerate(any -> {
+      int size = any.number(1, 2);
+      inputs.add(size + " " + any.list(size - 1, size, each -> each.oneOf(List.of("a", "b"))));
+    });
 
     assertThat(inputs)
         .containsExactly(

@@ -44,10 +44,9 @@ class WriterTest {
   void aClientThatExitsFailsTheWaitAndIsCleanedUp() {
     AtomicBoolean cleanedUp = new AtomicBoolean();
 
-    assertThatThrownBy(
-            () ->
-                Writer.start(
-                    script("echo no login >&2"), Duration.ofMinutes(2), () -> cleanedUp.set(true)))
+    assertThatThrownBy(() ->
+            Writer.start(
+                script("echo no login >&2"), Duration.ofMinutes(2), () -> cleanedUp.set(true)))
         .hasMessageContainingAll("has exited", "no login");
     assertThat(cleanedUp).isTrue();
   }

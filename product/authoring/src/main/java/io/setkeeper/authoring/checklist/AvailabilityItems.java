@@ -100,13 +100,12 @@ record AvailabilityItems(DeclaredDeployment of, DeclaredSet set) {
 
   Verdict zones() {
     return of.nodes(set)
-        .map(
-            it ->
-                it.zones() >= Nodes.ZONES
-                    ? Verdict.met(it.toString())
-                    : Verdict.unmet(
-                        it + ", so the loss of a zone can stop the writes",
-                        "Add nodes in three zones, with the label " + WellKnownKeys.ZONE))
+        .map(it ->
+            it.zones() >= Nodes.ZONES
+                ? Verdict.met(it.toString())
+                : Verdict.unmet(
+                    it + ", so the loss of a zone can stop the writes",
+                    "Add nodes in three zones, with the label " + WellKnownKeys.ZONE))
         .orElse(Verdict.NO_NODES);
   }
 
@@ -147,24 +146,22 @@ record AvailabilityItems(DeclaredDeployment of, DeclaredSet set) {
         .filter(it -> it.isNativeSidecar() || set.template().containers().contains(it))
         .filter(it -> Requests.of(it).cpu() == 0 || Requests.of(it).memory() == 0)
         .findFirst()
-        .map(
-            it ->
-                Verdict.unmet(
-                    "container %s lacks a CPU or memory request".formatted(it.name()),
-                    "Set its resources.requests: docs/deploy/create.md#resources"))
+        .map(it ->
+            Verdict.unmet(
+                "container %s lacks a CPU or memory request".formatted(it.name()),
+                "Set its resources.requests: docs/deploy/create.md#resources"))
         .orElse(Verdict.met(""));
   }
 
   Verdict version() {
     String image = set.mongod().image();
     return of.reported(set, CheckCode.UNSAFE_VERSION, CheckCode.MONGODB_VERSION)
-        .orElseGet(
-            () ->
-                ImageVersion.withPatch(image).isPresent() || ImageName.isPinned(image)
-                    ? Verdict.met(image)
-                    : Verdict.unmet(
-                        image + " names no patch version, so the members may get different ones",
-                        "Write the version that runs into the image's tag"));
+        .orElseGet(() ->
+            ImageVersion.withPatch(image).isPresent() || ImageName.isPinned(image)
+                ? Verdict.met(image)
+                : Verdict.unmet(
+                    image + " names no patch version, so the members may get different ones",
+                    "Write the version that runs into the image's tag"));
   }
 
   Verdict kernel() {
@@ -180,18 +177,15 @@ record AvailabilityItems(DeclaredDeployment of, DeclaredSet set) {
     }
     return of.nodes(set)
         .map(Nodes::kernels)
-        .map(
-            kernels ->
-                kernels
-                    .refused()
-                    .or(kernels::later)
-                    .map(
-                        it ->
-                            Verdict.unmet(
-                                "MongoDB 8.0 and later may refuse to start on Linux " + it,
-                                of.commands()
-                                    .edit("--mongod-env " + setting, "mongod.env: " + setting)))
-                    .orElse(Verdict.met("before 6.19")))
+        .map(kernels ->
+            kernels
+                .refused()
+                .or(kernels::later)
+                .map(it ->
+                    Verdict.unmet(
+                        "MongoDB 8.0 and later may refuse to start on Linux " + it,
+                        of.commands().edit("--mongod-env " + setting, "mongod.env: " + setting)))
+                .orElse(Verdict.met("before 6.19")))
         .orElse(Verdict.NO_NODES);
   }
 }

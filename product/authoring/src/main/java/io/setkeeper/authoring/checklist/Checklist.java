@@ -74,14 +74,12 @@ public final class Checklist {
                     Collectors.toList()));
     return deployments.values().stream()
         .filter(parts -> !parts.getFirst().is(ClusterRole.ROUTER))
-        .map(
-            parts -> {
-              String namespace = files.namespace(parts.getFirst().item());
-              FixCommands commands = new FixCommands(paths, cluster, namespace, parts.getFirst());
-              return new Checklist(
-                  new DeclaredDeployment(
-                      parts, files, findings, surveys.apply(namespace), commands));
-            })
+        .map(parts -> {
+          String namespace = files.namespace(parts.getFirst().item());
+          FixCommands commands = new FixCommands(paths, cluster, namespace, parts.getFirst());
+          return new Checklist(
+              new DeclaredDeployment(parts, files, findings, surveys.apply(namespace), commands));
+        })
         .toList();
   }
 

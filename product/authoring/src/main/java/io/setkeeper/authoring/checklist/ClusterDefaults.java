@@ -63,10 +63,9 @@ public record ClusterDefaults(NewSet set, List<Source> files, List<String> decis
     String name = Json.name(chosen);
     String why =
         usual
-            .map(
-                it ->
-                    "the default, %s, %s"
-                        .formatted(Json.name(it), classes.fault(it, nodes.zones()).orElseThrow()))
+            .map(it ->
+                "the default, %s, %s"
+                    .formatted(Json.name(it), classes.fault(it, nodes.zones()).orElseThrow()))
             .orElse("there is no default StorageClass");
     ModernizeOptions options = options().withStorageClass(Optional.of(name));
     if (classes.all().contains(chosen)) {

@@ -57,10 +57,9 @@ public record ClusterSurvey(
 
   private static Optional<? extends JsonNode> rehearsal(Kube kube, String namespace, String name) {
     return kube.find(LastRehearsal.lease(namespace, name))
-        .filter(
-            it ->
-                LastRehearsal.isAbout(it, kube, name)
-                    || LastRehearsal.isAbout(it, kube, new PartNames(name).config()));
+        .filter(it ->
+            LastRehearsal.isAbout(it, kube, name)
+                || LastRehearsal.isAbout(it, kube, new PartNames(name).config()));
   }
 
   private static ClusterSurvey read(
@@ -72,11 +71,10 @@ public record ClusterSurvey(
     }
     list(kube, PrometheusOperator.API + "/namespaces/" + namespace + "/podmonitors")
         .ifPresent(it -> objects.put("PodMonitor", it));
-    tried(
-            () ->
-                deployments.stream()
-                    .<JsonNode>flatMap(it -> rehearsal(kube, namespace, it).stream())
-                    .toList())
+    tried(() ->
+            deployments.stream()
+                .<JsonNode>flatMap(it -> rehearsal(kube, namespace, it).stream())
+                .toList())
         .ifPresent(it -> objects.put(Kind.LEASE.kind(), it));
     Map<String, Boolean> authorities = new HashMap<>();
     for (String name : deployments) {
@@ -89,13 +87,12 @@ public record ClusterSurvey(
             .filter(it -> !it.isEmpty() && it.size() <= MOST_NODES)
             .flatMap(_ -> tried(() -> kube.list(Kind.POD, ""))),
         tried(() -> kube.list(Kind.STORAGE_CLASS, ""))
-            .map(
-                classes ->
-                    new StorageClasses(
-                        classes,
-                        list(kube, "/apis/storage.k8s.io/v1/csidrivers")
-                            .map(all -> all.stream().map(Json::name).toList()),
-                        mayAddClass)),
+            .map(classes ->
+                new StorageClasses(
+                    classes,
+                    list(kube, "/apis/storage.k8s.io/v1/csidrivers")
+                        .map(all -> all.stream().map(Json::name).toList()),
+                    mayAddClass)),
         PrometheusOperator.read(kube),
         AdmissionPolicy.state(kube),
         objects,
@@ -105,11 +102,10 @@ public record ClusterSurvey(
 
   /** The objects of a kind that the cluster may not serve. */
   static Optional<List<JsonNode>> list(Kube kube, String path) {
-    return tried(
-        () ->
-            kube.findAt(path)
-                .map(it -> List.<JsonNode>copyOf(Fields.objects(it, "items")))
-                .orElse(List.of()));
+    return tried(() ->
+        kube.findAt(path)
+            .map(it -> List.<JsonNode>copyOf(Fields.objects(it, "items")))
+            .orElse(List.of()));
   }
 
   static <T> Optional<T> tried(Supplier<T> request) {

@@ -74,13 +74,12 @@ record DeclaredDeployment(
   Optional<StorageClasses> classes() {
     return survey
         .classes()
-        .map(
-            it ->
-                new StorageClasses(
-                    Stream.concat(it.all().stream(), files.items("StorageClass").map(Item::tree))
-                        .toList(),
-                    it.drivers(),
-                    it.mayAdd()));
+        .map(it ->
+            new StorageClasses(
+                Stream.concat(it.all().stream(), files.items("StorageClass").map(Item::tree))
+                    .toList(),
+                it.drivers(),
+                it.mayAdd()));
   }
 
   /** The StorageClass of a set's data; empty if it has none, or if that is unknown. */

@@ -34,14 +34,13 @@ public record Nodes(List<JsonNode> all) {
             "nodeAffinity",
             "requiredDuringSchedulingIgnoredDuringExecution",
             "nodeSelectorTerms");
-    return where(
-        node ->
-            !Json.text(node, "status", "nodeInfo", "operatingSystem").equals("windows")
-                && Fields.matches(Fields.strings(pod, "nodeSelector"), Meta.labels(node))
-                && (terms.isEmpty()
-                    || terms.stream().anyMatch(it -> PodSelector.matches(it, Meta.labels(node))))
-                && Fields.objects(node, "spec", "taints").stream()
-                    .allMatch(taint -> tolerates(pod, taint)));
+    return where(node ->
+        !Json.text(node, "status", "nodeInfo", "operatingSystem").equals("windows")
+            && Fields.matches(Fields.strings(pod, "nodeSelector"), Meta.labels(node))
+            && (terms.isEmpty()
+                || terms.stream().anyMatch(it -> PodSelector.matches(it, Meta.labels(node))))
+            && Fields.objects(node, "spec", "taints").stream()
+                .allMatch(taint -> tolerates(pod, taint)));
   }
 
   private static boolean tolerates(JsonNode pod, JsonNode taint) {
@@ -52,10 +51,9 @@ public record Nodes(List<JsonNode> all) {
         || Fields.objects(pod, "tolerations").stream()
             .filter(it -> List.of("", key).contains(Json.text(it, "key")))
             .filter(it -> List.of("", effect).contains(Json.text(it, "effect")))
-            .anyMatch(
-                it ->
-                    Json.text(it, "operator").equals("Exists")
-                        || Json.text(it, "value").equals(Json.text(taint, "value")));
+            .anyMatch(it ->
+                Json.text(it, "operator").equals("Exists")
+                    || Json.text(it, "value").equals(Json.text(taint, "value")));
   }
 
   /** Those that can attach the volumes of a StorageClass. */
@@ -66,10 +64,9 @@ public record Nodes(List<JsonNode> all) {
 
   private static boolean isIn(JsonNode node, JsonNode topology) {
     return Fields.objects(topology, "matchLabelExpressions").stream()
-        .allMatch(
-            it ->
-                Fields.texts(it, "values")
-                    .contains(Meta.labels(node).getOrDefault(Json.text(it, "key"), "")));
+        .allMatch(it ->
+            Fields.texts(it, "values")
+                .contains(Meta.labels(node).getOrDefault(Json.text(it, "key"), "")));
   }
 
   private Nodes where(Predicate<JsonNode> condition) {
@@ -114,10 +111,9 @@ public record Nodes(List<JsonNode> all) {
         .map(it -> Requests.allocatable(it).disk())
         .min(Comparator.naturalOrder())
         .filter(disk -> disk < data + data / 2 + DISK_RESERVE)
-        .map(
-            disk ->
-                "a node has only %s of disk, for a copy of up to %s"
-                    .formatted(Quantity.of(disk), Quantity.of(data)));
+        .map(disk ->
+            "a node has only %s of disk, for a copy of up to %s"
+                .formatted(Quantity.of(disk), Quantity.of(data)));
   }
 
   @Override

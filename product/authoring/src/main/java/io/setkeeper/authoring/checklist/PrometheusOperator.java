@@ -55,11 +55,10 @@ public record PrometheusOperator(
         .filter(it -> namespace.map(Json.namespace(it)::equals).orElse(true))
         .filter(it -> Json.at(it, "spec", "podMonitorSelector").isObject())
         .min(
-            Comparator.comparing(
-                (JsonNode it) -> {
-                  JsonNode watched = Json.at(it, "spec", "podMonitorNamespaceSelector");
-                  return !watched.isObject() ? 2 : watched.isEmpty() ? 0 : 1;
-                }));
+            Comparator.comparing((JsonNode it) -> {
+              JsonNode watched = Json.at(it, "spec", "podMonitorNamespaceSelector");
+              return !watched.isObject() ? 2 : watched.isEmpty() ? 0 : 1;
+            }));
   }
 
   /** The namespace of that Prometheus. */

@@ -39,11 +39,10 @@ record SecurityItems(DeclaredDeployment of, DeclaredSet set) {
         .find(Optional::empty).stream()
             .filter(it -> it.is(codes))
             .findFirst()
-            .map(
-                it ->
-                    it.remedy().isEmpty()
-                        ? Verdict.unknown("the manifests do not show all options of mongod")
-                        : Verdict.unmet(it.cause(), of.onceApplied(it.remedy())))
+            .map(it ->
+                it.remedy().isEmpty()
+                    ? Verdict.unknown("the manifests do not show all options of mongod")
+                    : Verdict.unmet(it.cause(), of.onceApplied(it.remedy())))
             .orElse(Verdict.met("required"));
   }
 

@@ -84,15 +84,14 @@ public record StorageClasses(List<JsonNode> all, Optional<List<String>> drivers,
   Optional<JsonNode> best(Nodes nodes) {
     return find(Optional.empty())
         .filter(it -> fault(it, nodes.zones()).isEmpty())
-        .or(
-            () ->
-                all.stream()
-                    .filter(it -> fault(it, nodes.zones()).isEmpty() && expands(it))
-                    .filter(it -> !hasParameter(it, HARD_DISK))
-                    .filter(it -> nodes.reaching(it).zones() == nodes.zones())
-                    .min(
-                        Comparator.comparing((JsonNode it) -> !hasParameter(it, USUAL_SSD))
-                            .thenComparing(it -> Json.text(it, "reclaimPolicy").equals("Retain"))))
+        .or(() ->
+            all.stream()
+                .filter(it -> fault(it, nodes.zones()).isEmpty() && expands(it))
+                .filter(it -> !hasParameter(it, HARD_DISK))
+                .filter(it -> nodes.reaching(it).zones() == nodes.zones())
+                .min(
+                    Comparator.comparing((JsonNode it) -> !hasParameter(it, USUAL_SSD))
+                        .thenComparing(it -> Json.text(it, "reclaimPolicy").equals("Retain"))))
         .or(this::proposal);
   }
 
@@ -109,16 +108,15 @@ public record StorageClasses(List<JsonNode> all, Optional<List<String>> drivers,
     return drivers.orElse(List.of()).stream()
         .filter(it -> DISKS.containsKey(it) && find(Optional.of(PROPOSED)).isEmpty())
         .findFirst()
-        .map(
-            driver -> {
-              ObjectNode proposal =
-                  Meta.create(Kind.STORAGE_CLASS.apiVersion(), "StorageClass", "", PROPOSED)
-                      .put("provisioner", driver)
-                      .put("volumeBindingMode", "WaitForFirstConsumer")
-                      .put("allowVolumeExpansion", true);
-              new TreeMap<>(DISKS.getOrDefault(driver, Map.of()))
-                  .forEach(proposal.putObject("parameters")::put);
-              return proposal;
-            });
+        .map(driver -> {
+          ObjectNode proposal =
+              Meta.create(Kind.STORAGE_CLASS.apiVersion(), "StorageClass", "", PROPOSED)
+                  .put("provisioner", driver)
+                  .put("volumeBindingMode", "WaitForFirstConsumer")
+                  .put("allowVolumeExpansion", true);
+          new TreeMap<>(DISKS.getOrDefault(driver, Map.of()))
+              .forEach(proposal.putObject("parameters")::put);
+          return proposal;
+        });
   }
 }

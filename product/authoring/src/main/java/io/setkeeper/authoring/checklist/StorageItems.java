@@ -53,14 +53,13 @@ record StorageItems(DeclaredDeployment of, DeclaredSet set) {
     int zones = nodes.reaching(found.get()).zones();
     return classes
         .fault(found.get(), zones)
-        .map(
-            fault ->
-                Verdict.unmet(
-                    name + " " + fault,
-                    classes.lacksOnlyExpansion(found.get(), zones)
-                        ? "kubectl patch storageclass %s -p '{\"allowVolumeExpansion\": true}'%s"
-                            .formatted(name, of.commands().cluster())
-                        : otherClass(classes, nodes)))
+        .map(fault ->
+            Verdict.unmet(
+                name + " " + fault,
+                classes.lacksOnlyExpansion(found.get(), zones)
+                    ? "kubectl patch storageclass %s -p '{\"allowVolumeExpansion\": true}'%s"
+                        .formatted(name, of.commands().cluster())
+                    : otherClass(classes, nodes)))
         .orElse(Verdict.met(name));
   }
 
@@ -138,12 +137,11 @@ record StorageItems(DeclaredDeployment of, DeclaredSet set) {
             : of.commands()
                 .edit("--restore-test-volume " + size, "backup.restoreTestJob.volumeSize=" + size);
     return of.nodes(set)
-        .map(
-            nodes ->
-                nodes
-                    .lackOfDisk(data)
-                    .map(it -> Verdict.unmet(it, remedy))
-                    .orElse(Verdict.met("the nodes' disks are large enough")))
+        .map(nodes ->
+            nodes
+                .lackOfDisk(data)
+                .map(it -> Verdict.unmet(it, remedy))
+                .orElse(Verdict.met("the nodes' disks are large enough")))
         .orElse(Verdict.NO_NODES);
   }
 
@@ -161,11 +159,10 @@ record StorageItems(DeclaredDeployment of, DeclaredSet set) {
     }
     return report()
         .restoreTest()
-        .map(
-            it ->
-                it.fault().isEmpty()
-                    ? Verdict.met("passed at " + it.ended().truncatedTo(ChronoUnit.SECONDS))
-                    : Verdict.unmet("failed: " + it.fault(), status()))
+        .map(it ->
+            it.fault().isEmpty()
+                ? Verdict.met("passed at " + it.ended().truncatedTo(ChronoUnit.SECONDS))
+                : Verdict.unmet("failed: " + it.fault(), status()))
         .orElse(Verdict.unknown(of.isApplied(set) ? "none has finished yet" : "not applied yet"));
   }
 

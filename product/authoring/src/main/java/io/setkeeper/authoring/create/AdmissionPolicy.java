@@ -43,9 +43,9 @@ public final class AdmissionPolicy {
     }
     return """
 
-        Limit the sidecars' tokens, once for each Kubernetes cluster%s. If you may not, ask its administrator:
-          %s
-        """
+    Limit the sidecars' tokens, once for each Kubernetes cluster%s. If you may not, ask its administrator:
+      %s
+    """
         .formatted(target.isEmpty() ? " (%s or later)".formatted(SINCE) : "", command(cluster));
   }
 

@@ -58,16 +58,16 @@ record BaseManifest(NewSet set) {
   private String securityContext() {
     return forPlatform(
         """
-    # Required by the Pod Security Standard "restricted".
-    securityContext:
-      runAsUser: %d
-      runAsNonRoot: true
-      allowPrivilegeEscalation: false
-      capabilities:
-        drop: [ALL]
-      seccompProfile:
-        type: RuntimeDefault
-    """
+        # Required by the Pod Security Standard "restricted".
+        securityContext:
+          runAsUser: %d
+          runAsNonRoot: true
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop: [ALL]
+          seccompProfile:
+            type: RuntimeDefault
+        """
             .formatted(uid()));
   }
 
@@ -114,9 +114,8 @@ record BaseManifest(NewSet set) {
     String text =
         PLACEHOLDER
             .matcher(forPlatform(forSource(template("base.yaml"))))
-            .replaceAll(
-                found ->
-                    Matcher.quoteReplacement(Objects.requireNonNull(values.get(found.group(1)))));
+            .replaceAll(found ->
+                Matcher.quoteReplacement(Objects.requireNonNull(values.get(found.group(1)))));
     return edited(readable(edited(annotated(text), this::security).text()), this::additions).text();
   }
 
@@ -172,10 +171,9 @@ record BaseManifest(NewSet set) {
     if (!set.members().platform().env().isEmpty()) {
       String variables =
           set.members().platform().env().entrySet().stream()
-              .map(
-                  it ->
-                      "\n- name: %s\n  value: %s"
-                          .formatted(Scalars.text(it.getKey()), Scalars.text(it.getValue())))
+              .map(it ->
+                  "\n- name: %s\n  value: %s"
+                      .formatted(Scalars.text(it.getKey()), Scalars.text(it.getValue())))
               .collect(Collectors.joining());
       edits.add(PodEditor.addFields(pod.containers().getFirst(), "env:" + variables));
     }
@@ -188,14 +186,13 @@ record BaseManifest(NewSet set) {
     }
     set.options()
         .storageClass()
-        .ifPresent(
-            name ->
-                edits.add(
-                    annotation(
-                        Annotations.STORAGE_CLASS,
-                        name,
-                        "The cluster has this StorageClass, so setkeeper check does not look for"
-                            + " it in these files.")));
+        .ifPresent(name ->
+            edits.add(
+                annotation(
+                    Annotations.STORAGE_CLASS,
+                    name,
+                    "The cluster has this StorageClass, so setkeeper check does not look for"
+                        + " it in these files.")));
     // Also without backups, because modernize may add them later.
     edits.add(
         annotation(

@@ -84,11 +84,9 @@ public record JoinSettings(
   Map<String, String> allAnnotations() {
     Map<String, String> all = new TreeMap<>(annotations);
     all.put(Annotations.SIZE, Annotations.SIZE_OF_REPLICAS);
-    declarations.forEach(
-        (kind, secrets) ->
-            all.put(
-                kind.declaredBy(),
-                secrets.stream().map(Json::name).collect(Collectors.joining(","))));
+    declarations.forEach((kind, secrets) ->
+        all.put(
+            kind.declaredBy(), secrets.stream().map(Json::name).collect(Collectors.joining(","))));
     return all;
   }
 

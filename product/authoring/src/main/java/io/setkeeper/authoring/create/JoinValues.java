@@ -107,10 +107,9 @@ public record JoinValues(NewSet set, JoinSettings join) {
     set.options()
         .oplog()
         .values()
-        .forEach(
-            (key, value) ->
-                Json.with(values, "oplog")
-                    .put(key.equals(Annotations.OPLOG_SIZE) ? "size" : "minRetention", value));
+        .forEach((key, value) ->
+            Json.with(values, "oplog")
+                .put(key.equals(Annotations.OPLOG_SIZE) ? "size" : "minRetention", value));
     ObjectNode mongod = values.putObject("mongod").put("image", members.image());
     Json.with(mongod, "resources", "requests")
         .put("cpu", members.cpu())
@@ -139,15 +138,13 @@ public record JoinValues(NewSet set, JoinSettings join) {
     security(values);
     set.options().backup().ifPresent(it -> backup(values.putObject("backup"), it));
     join.declarations()
-        .forEach(
-            (kind, secrets) ->
-                secrets.stream()
-                    .map(Json::name)
-                    .forEach(
-                        it ->
-                            Json.with(values, kind.word() + "s")
-                                .putObject(it.replace('.', '-'))
-                                .put("secret", it)));
+        .forEach((kind, secrets) ->
+            secrets.stream()
+                .map(Json::name)
+                .forEach(it ->
+                    Json.with(values, kind.word() + "s")
+                        .putObject(it.replace('.', '-'))
+                        .put("secret", it)));
     return values;
   }
 
@@ -184,27 +181,25 @@ public record JoinValues(NewSet set, JoinSettings join) {
     options.snapshotClass().ifPresent(it -> values.put("snapshotClass", it));
     options
         .backupWorkVolume()
-        .ifPresent(
-            size -> {
-              ObjectNode volume = values.putObject("workVolume").put("size", size.text());
-              options.storageClass().ifPresent(it -> volume.put("className", it));
-            });
+        .ifPresent(size -> {
+          ObjectNode volume = values.putObject("workVolume").put("size", size.text());
+          options.storageClass().ifPresent(it -> volume.put("className", it));
+        });
   }
 
   private void source(ObjectNode root) {
     ObjectNode values = root.putObject("join");
     join.annotations()
-        .forEach(
-            (key, value) -> {
-              switch (key) {
-                case Annotations.JOIN_SEEDS ->
-                    Stream.of(value.split(",", -1)).forEach(values.putArray("seeds")::add);
-                case Annotations.JOIN_STANDBY -> values.put("standby", true);
-                case Annotations.JOIN_ID -> values.put("replicaSetId", value);
-                case Annotations.JOIN_SOURCE -> values.put("source", value);
-                default -> Json.with(root, "statefulSet", "annotations").put(key, value);
-              }
-            });
+        .forEach((key, value) -> {
+          switch (key) {
+            case Annotations.JOIN_SEEDS ->
+                Stream.of(value.split(",", -1)).forEach(values.putArray("seeds")::add);
+            case Annotations.JOIN_STANDBY -> values.put("standby", true);
+            case Annotations.JOIN_ID -> values.put("replicaSetId", value);
+            case Annotations.JOIN_SOURCE -> values.put("source", value);
+            default -> Json.with(root, "statefulSet", "annotations").put(key, value);
+          }
+        });
     join.peers().forEach(it -> Json.list(values, "from").add(it));
   }
 
@@ -212,10 +207,9 @@ public record JoinValues(NewSet set, JoinSettings join) {
   private void security(ObjectNode values) {
     ObjectNode auth = values.putObject("auth").put("generate", false);
     join.authentication()
-        .ifPresent(
-            it ->
-                auth.put("secret", set.authSecret())
-                    .put("mode", it.mode().name().toLowerCase(Locale.ROOT)));
+        .ifPresent(it ->
+            auth.put("secret", set.authSecret())
+                .put("mode", it.mode().name().toLowerCase(Locale.ROOT)));
     ObjectNode tls = values.putObject("tls").put("generate", false);
     if (set.hasTls()) {
       tls.put("mode", join.tlsMode().toString())

@@ -34,17 +34,16 @@ public record LiveChecks(KubeContext context, Bundle files) {
    * Certificate. What the caller may not read counts as free: kubectl can't apply that either.
    */
   public void requireFreeNames(String remedy) {
-    with(
-        kube -> {
-          List<String> taken =
-              files.items().stream().flatMap(item -> taken(kube, item)).distinct().toList();
-          if (!taken.isEmpty()) {
-            throw new CommandException(
-                "Context %s already has these objects, and the files would overwrite them: %s"
-                    .formatted(context.name(), String.join(", ", taken)),
-                remedy);
-          }
-        });
+    with(kube -> {
+      List<String> taken =
+          files.items().stream().flatMap(item -> taken(kube, item)).distinct().toList();
+      if (!taken.isEmpty()) {
+        throw new CommandException(
+            "Context %s already has these objects, and the files would overwrite them: %s"
+                .formatted(context.name(), String.join(", ", taken)),
+            remedy);
+      }
+    });
   }
 
   /** The warnings of the {@link PlatformCheck}. */
@@ -59,22 +58,19 @@ public record LiveChecks(KubeContext context, Bundle files) {
     String path =
         Ref.of(item.tree(), namespace)
             .map(Ref::path)
-            .orElseGet(
-                () ->
-                    "/apis/%s/namespaces/%s/%ss/%s"
-                        .formatted(
-                            item.apiVersion(),
-                            namespace,
-                            item.kind().toLowerCase(Locale.ROOT),
-                            item.name()));
+            .orElseGet(() ->
+                "/apis/%s/namespaces/%s/%ss/%s"
+                    .formatted(
+                        item.apiVersion(),
+                        namespace,
+                        item.kind().toLowerCase(Locale.ROOT),
+                        item.name()));
     String secret = Json.text(item.tree(), "spec", "secretName");
     return Stream.concat(
         Stream.of(item.toString()).filter(_ -> exists(kube, path)),
         Stream.of("Secret " + secret)
-            .filter(
-                _ ->
-                    !secret.isEmpty()
-                        && exists(kube, Ref.to(Kind.SECRET, namespace, secret).path())));
+            .filter(_ ->
+                !secret.isEmpty() && exists(kube, Ref.to(Kind.SECRET, namespace, secret).path())));
   }
 
   private static boolean exists(Kube kube, String path) {
@@ -86,19 +82,17 @@ public record LiveChecks(KubeContext context, Bundle files) {
    * once, while a new template reaches the pods only one by one.
    */
   public void requireProtectedPods() {
-    with(
-        kube ->
-            files
-                .setsAndRouters()
-                .map(set -> Ref.to(Kind.STATEFUL_SET, files.namespace(set.item()), set.name()))
-                .flatMap(
-                    ref ->
-                        kube
-                            .find(ref)
-                            .flatMap(live -> MongoSet.of(kube, live).or(() -> routers(kube, live)))
-                            .stream())
-                .flatMap(set -> set.pods(kube).stream())
-                .forEach(pod -> requireProtected(kube, pod)));
+    with(kube ->
+        files
+            .setsAndRouters()
+            .map(set -> Ref.to(Kind.STATEFUL_SET, files.namespace(set.item()), set.name()))
+            .flatMap(ref ->
+                kube
+                    .find(ref)
+                    .flatMap(live -> MongoSet.of(kube, live).or(() -> routers(kube, live)))
+                    .stream())
+            .flatMap(set -> set.pods(kube).stream())
+            .forEach(pod -> requireProtected(kube, pod)));
   }
 
   private static Optional<MongoSet> routers(Kube kube, JsonNode statefulSet) {
@@ -111,13 +105,12 @@ public record LiveChecks(KubeContext context, Bundle files) {
         .template(name -> kube.find(Ref.to(Kind.CONFIG_MAP, Json.namespace(pod), name)))
         .server()
         .flatMap(ExternalRoutes::lacks)
-        .ifPresent(
-            lack -> {
-              throw new CommandException(
-                  "--external: the pod %s in context %s %s, so it must not be reachable from outside"
-                      .formatted(Json.name(pod), context.name(), lack.cause()),
-                  "First run " + lack.remedy());
-            });
+        .ifPresent(lack -> {
+          throw new CommandException(
+              "--external: the pod %s in context %s %s, so it must not be reachable from outside"
+                  .formatted(Json.name(pod), context.name(), lack.cause()),
+              "First run " + lack.remedy());
+        });
   }
 
   private void with(Consumer<Kube> check) {

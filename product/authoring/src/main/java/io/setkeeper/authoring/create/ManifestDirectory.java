@@ -165,15 +165,15 @@ public record ManifestDirectory(Path path) {
           objects.stream().anyMatch(it -> Json.has(it, "metadata", "namespace"));
       String secret =
           """
-        ---
-        apiVersion: v1
-        kind: Secret
-        metadata:
-          name: "%s"%s
-        immutable: true
-        data:
-          RESTIC_PASSWORD: "%s"
-        """
+          ---
+          apiVersion: v1
+          kind: Secret
+          metadata:
+            name: "%s"%s
+          immutable: true
+          data:
+            RESTIC_PASSWORD: "%s"
+          """
               .formatted(
                   name, hasNamespaces ? "\n  namespace: \"%s\"".formatted(namespace) : "", encoded);
       String text = before.text() + (before.text().endsWith("\n") ? "" : "\n") + secret;
@@ -291,13 +291,12 @@ public record ManifestDirectory(Path path) {
             files.manifests().stream().map(file -> path.resolve(file.name())))
         .filter(file -> Files.exists(file, LinkOption.NOFOLLOW_LINKS))
         .findFirst()
-        .ifPresent(
-            file -> {
-              throw new CommandException(
-                  file + " already exists, and a replica set may depend on it",
-                  "To change that set, edit its files or use setkeeper modernize --in-place. For"
-                      + " a new one, name another directory: -o DIR");
-            });
+        .ifPresent(file -> {
+          throw new CommandException(
+              file + " already exists, and a replica set may depend on it",
+              "To change that set, edit its files or use setkeeper modernize --in-place. For"
+                  + " a new one, name another directory: -o DIR");
+        });
   }
 
   private static void write(Path file, String text, Deque<Path> made, FileAttribute<?>... mode)

@@ -97,9 +97,9 @@ public record Monitoring(
   /** What the user must know before applying them, as items of a list. */
   public String notes() {
     return """
-        - The cluster needs the Prometheus Operator, with a Prometheus in the namespace %s that selects %s.
-        - If another set has already installed the alerts and the dashboard, delete %s.
-        """
+    - The cluster needs the Prometheus Operator, with a Prometheus in the namespace %s that selects %s.
+    - If another set has already installed the alerts and the dashboard, delete %s.
+    """
         .formatted(
             namespace,
             labels.isEmpty()
@@ -156,17 +156,17 @@ public record Monitoring(
 
   private String shared(DeclaredSet set) {
     return """
-      # The alerts and the dashboard cover all replica sets, so a Kubernetes cluster needs this file only once.
-      %s
-      spec:
-      %s
-      ---
-      # Grafana's sidecar loads each ConfigMap with this label.
-      %s
-      data:
-        setkeeper.json: |
-      %s
-      """
+    # The alerts and the dashboard cover all replica sets, so a Kubernetes cluster needs this file only once.
+    %s
+    spec:
+    %s
+    ---
+    # Grafana's sidecar loads each ConfigMap with this label.
+    %s
+    data:
+      setkeeper.json: |
+    %s
+    """
         .formatted(
             head(OPERATOR, "PrometheusRule", set, "", labels),
             indented(rules, 2),

@@ -76,10 +76,9 @@ public record NewShardManifest(
         pod.backup()
             .flatMap(BackupIdentity::storage)
             .map(_ -> DeclaredSet.recordName(set.name()))
-            .filter(
-                _ ->
-                    !pod.serviceAccount()
-                        .equals(PodTemplate.of(model.statefulSet()).serviceAccount())));
+            .filter(_ ->
+                !pod.serviceAccount()
+                    .equals(PodTemplate.of(model.statefulSet()).serviceAccount())));
   }
 
   /** During an upgrade, a copy could get the release that the cluster is leaving. */
@@ -93,11 +92,10 @@ public record NewShardManifest(
     }
     return cluster.stayingShards().reversed().stream()
         .findFirst()
-        .orElseThrow(
-            () ->
-                new CommandException(
-                    "%s has no shard to use as a template for the new one".formatted(cluster),
-                    "Specify the files with a shard that is not drained: -f DIR"));
+        .orElseThrow(() ->
+            new CommandException(
+                "%s has no shard to use as a template for the new one".formatted(cluster),
+                "Specify the files with a shard that is not drained: -f DIR"));
   }
 
   private static int number(GrowingCluster growing, Optional<Integer> wanted) {

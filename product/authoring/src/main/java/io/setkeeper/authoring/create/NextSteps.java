@@ -107,14 +107,13 @@ public record NextSteps(NewSet set, ManifestDirectory directory, String cluster)
     int replicas = set.members().replicas();
     String members = Plural.of(replicas, "member");
     return set.sharding()
-        .map(
-            it ->
-                "%s with %s, %s and %s"
-                    .formatted(
-                        Plural.of(it.shards(), "shard"),
-                        members,
-                        Plural.of(Math.min(ClusterParts.CONFIG_SERVERS, replicas), "config server"),
-                        Plural.of(it.routers(), "router")))
+        .map(it ->
+            "%s with %s, %s and %s"
+                .formatted(
+                    Plural.of(it.shards(), "shard"),
+                    members,
+                    Plural.of(Math.min(ClusterParts.CONFIG_SERVERS, replicas), "config server"),
+                    Plural.of(it.routers(), "router")))
         .orElse(members);
   }
 
@@ -240,9 +239,8 @@ public record NextSteps(NewSet set, ManifestDirectory directory, String cluster)
     options
         .storageClass()
         .filter(_ -> cluster.isEmpty())
-        .ifPresent(
-            name ->
-                notes.add("The cluster needs the StorageClass: kubectl get storageclass " + name));
+        .ifPresent(name ->
+            notes.add("The cluster needs the StorageClass: kubectl get storageclass " + name));
     if (options.storageClass().isEmpty() && cluster.isEmpty()) {
       notes.add(
           "The cluster needs a default StorageClass, which EKS lacks. To name a class: %s --storage-class NAME"
@@ -276,20 +274,18 @@ public record NextSteps(NewSet set, ManifestDirectory directory, String cluster)
         .network()
         .external()
         .filter(it -> it.pattern().isPresent())
-        .ifPresent(
-            it ->
-                notes.add(
-                    "%s must resolve to the pods' Services. To test that:\n  %s"
-                        .formatted(it, onCluster("uri --external"))));
+        .ifPresent(it ->
+            notes.add(
+                "%s must resolve to the pods' Services. To test that:\n  %s"
+                    .formatted(it, onCluster("uri --external"))));
     options
         .network()
         .memberNames()
         .flatMap(RoutableNames::inUse)
-        .ifPresent(
-            it ->
-                notes.add(
-                    "%s must lead to the pods' Services, for all members and clients. To test that from here:\n  %s\n  Each pod must also reach its own name. On AWS, that needs an annotation: docs/deploy/member-names.md#aws-load-balancers"
-                        .formatted(it, onCluster("uri --external"))));
+        .ifPresent(it ->
+            notes.add(
+                "%s must lead to the pods' Services, for all members and clients. To test that from here:\n  %s\n  Each pod must also reach its own name. On AWS, that needs an annotation: docs/deploy/member-names.md#aws-load-balancers"
+                    .formatted(it, onCluster("uri --external"))));
     if (options.backup().isPresent()) {
       notes.addAll(backupNotes());
       boolean hasJob = options.choosesRestoreTestJob(set.members().image());
@@ -297,19 +293,17 @@ public record NextSteps(NewSet set, ManifestDirectory directory, String cluster)
       BackupDisk.volumeFor(set.members().storage().bytes())
           .filter(_ -> hasJob && options.choosesWorkVolume())
           .filter(_ -> options.restoreTestVolume().isEmpty())
-          .ifPresent(
-              size ->
-                  notes.add(
-                      "The restore test gets a volume of %s. To use a node's disk instead:\n  %s --restore-test-volume none"
-                          .formatted(size, modernize)));
+          .ifPresent(size ->
+              notes.add(
+                  "The restore test gets a volume of %s. To use a node's disk instead:\n  %s --restore-test-volume none"
+                      .formatted(size, modernize)));
       BackupDisk.volumeFor(set.members().storage().bytes())
           .filter(_ -> options.choosesWorkVolume())
           .filter(_ -> BackupDisk.needsCopy(isTestedInPod, set.members().image()))
-          .ifPresent(
-              size ->
-                  notes.add(
-                      "Each pod gets a work volume of %s for the backups. To use the node's disk instead:\n  %s --backup-work-volume none"
-                          .formatted(size, modernize)));
+          .ifPresent(size ->
+              notes.add(
+                  "Each pod gets a work volume of %s for the backups. To use the node's disk instead:\n  %s --backup-work-volume none"
+                      .formatted(size, modernize)));
     } else {
       notes.add(
           "The %s has no backups. To add them: %s --backup REPOSITORY%s"

@@ -32,10 +32,9 @@ public record PlatformCheck(Kube kube) {
     List<JsonNode> nodes = list(Kind.NODE).orElse(List.of());
     boolean hasCrio =
         nodes.stream()
-            .anyMatch(
-                it ->
-                    Json.text(it, "status", "nodeInfo", "containerRuntimeVersion")
-                        .startsWith("cri-o:"));
+            .anyMatch(it ->
+                Json.text(it, "status", "nodeInfo", "containerRuntimeVersion")
+                    .startsWith("cri-o:"));
     boolean isAws =
         nodes.stream().anyMatch(it -> Json.text(it, "spec", "providerID").startsWith("aws:"));
     WorkVolumeCheck workVolumes =
@@ -43,19 +42,17 @@ public record PlatformCheck(Kube kube) {
     Stream<Diagnostic> ofPods =
         files
             .setsAndRouters()
-            .flatMap(
-                set ->
-                    Stream.of(
-                        missingDefaultClass(set.item().tree())
-                            .map(
-                                it ->
-                                    CheckCode.STORAGE_CLASS.warning(
-                                        set.item(),
-                                        it,
-                                        "Mark one as the default. Or, for a new set, name one: setkeeper modernize --in-place DIRECTORY --storage-class NAME")),
-                        spreading(set, nodes),
-                        shortNames(set).filter(_ -> hasCrio),
-                        hairpin(set, files).filter(_ -> isAws)))
+            .flatMap(set ->
+                Stream.of(
+                    missingDefaultClass(set.item().tree())
+                        .map(it ->
+                            CheckCode.STORAGE_CLASS.warning(
+                                set.item(),
+                                it,
+                                "Mark one as the default. Or, for a new set, name one: setkeeper modernize --in-place DIRECTORY --storage-class NAME")),
+                    spreading(set, nodes),
+                    shortNames(set).filter(_ -> hasCrio),
+                    hairpin(set, files).filter(_ -> isAws)))
             .flatMap(Optional::stream);
     return Stream.concat(ofPods, files.sets().flatMap(it -> workVolumes.findings(it).stream()))
         .toList();
@@ -69,13 +66,11 @@ public record PlatformCheck(Kube kube) {
     }
     return list(Kind.STORAGE_CLASS)
         .filter(all -> all.stream().noneMatch(PvcStorageClasses::isDefault))
-        .filter(
-            _ ->
-                list(Kind.PERSISTENT_VOLUME).orElse(List.of()).stream()
-                    .noneMatch(it -> isStaticFor(statefulSet, it)))
-        .map(
-            all ->
-                all.isEmpty() ? "none" : String.join(", ", all.stream().map(Json::name).toList()))
+        .filter(_ ->
+            list(Kind.PERSISTENT_VOLUME).orElse(List.of()).stream()
+                .noneMatch(it -> isStaticFor(statefulSet, it)))
+        .map(all ->
+            all.isEmpty() ? "none" : String.join(", ", all.stream().map(Json::name).toList()))
         .map(
             "the cluster has no default StorageClass, so new PVCs without a class stay pending (available: %s)"
                 ::formatted);
@@ -90,12 +85,11 @@ public record PlatformCheck(Kube kube) {
   private static Optional<Diagnostic> spreading(DeclaredSet set, List<JsonNode> nodes) {
     return new SpreadRules(set.item().tree())
         .shortage(nodes)
-        .map(
-            it ->
-                CheckCode.SPREADING.warning(
-                    set.item(),
-                    it,
-                    "Unless an autoscaler adds such nodes, add or label some. Or let the pods share them: setkeeper modernize --in-place DIRECTORY --spread preferred"));
+        .map(it ->
+            CheckCode.SPREADING.warning(
+                set.item(),
+                it,
+                "Unless an autoscaler adds such nodes, add or label some. Or let the pods share them: setkeeper modernize --in-place DIRECTORY --spread preferred"));
   }
 
   private static Optional<Diagnostic> shortNames(DeclaredSet set) {
@@ -104,12 +98,11 @@ public record PlatformCheck(Kube kube) {
         .filter(it -> !it.matches("(localhost|[^/]*[.:][^/]*)/.*"))
         .distinct()
         .reduce((all, one) -> all + ", " + one)
-        .map(
-            it ->
-                CheckCode.SHORT_IMAGE_NAME.warning(
-                    set.item(),
-                    "the nodes run CRI-O, which may reject images without a registry: " + it,
-                    "Write full names, such as docker.io/library/mongo for mongo. With Kustomize, set newName under images"));
+        .map(it ->
+            CheckCode.SHORT_IMAGE_NAME.warning(
+                set.item(),
+                "the nodes run CRI-O, which may reject images without a registry: " + it,
+                "Write full names, such as docker.io/library/mongo for mongo. With Kustomize, set newName under images"));
   }
 
   /** An NLB with instance targets drops a connection that returns to its own node. */
@@ -122,13 +115,12 @@ public record PlatformCheck(Kube kube) {
         .filter(it -> Json.text(it.tree(), "spec", "type").equals("LoadBalancer"))
         .filter(it -> !hidesClientAddress(it.tree()))
         .findFirst()
-        .map(
-            _ ->
-                CheckCode.EXTERNAL_SERVICE.warning(
-                    set.item(),
-                    "behind AWS's default Network Load Balancer, members can't reliably reach their own names",
-                    "Annotate each member's Service with %snlb-target-type: ip. See %s#aws-load-balancers"
-                        .formatted(AWS, RoutableNames.DOCS)));
+        .map(_ ->
+            CheckCode.EXTERNAL_SERVICE.warning(
+                set.item(),
+                "behind AWS's default Network Load Balancer, members can't reliably reach their own names",
+                "Annotate each member's Service with %snlb-target-type: ip. See %s#aws-load-balancers"
+                    .formatted(AWS, RoutableNames.DOCS)));
   }
 
   private static boolean hidesClientAddress(JsonNode service) {

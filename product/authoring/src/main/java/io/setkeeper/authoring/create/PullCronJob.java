@@ -83,10 +83,9 @@ public record PullCronJob(
             Scalars.text(mongodImage),
             PullProtocol.COMMAND,
             all.entrySet().stream()
-                .map(
-                    it ->
-                        "- name: %s\n  value: %s"
-                            .formatted(it.getKey(), Scalars.text(it.getValue().replace("$", "$$"))))
+                .map(it ->
+                    "- name: %s\n  value: %s"
+                        .formatted(it.getKey(), Scalars.text(it.getValue().replace("$", "$$"))))
                 .collect(Collectors.joining("\n"))
                 .indent(12)
                 .stripTrailing(),

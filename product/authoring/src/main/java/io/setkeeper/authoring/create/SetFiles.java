@@ -93,14 +93,13 @@ public record SetFiles(List<Source> manifests, String secrets, List<Diagnostic> 
   public static SetFiles ofObjects(Map<String, List<ObjectNode>> parts) {
     Map<String, List<String>> texts = new TreeMap<>();
     List<String> secrets = new ArrayList<>();
-    parts.forEach(
-        (name, objects) -> {
-          for (ObjectNode object : objects) {
-            String file = parts.size() == 1 ? fileOf(object) : name + ".yaml";
-            (isPrivate(object) ? secrets : texts.computeIfAbsent(file, _ -> new ArrayList<>()))
-                .add(Yaml.block(object) + "\n");
-          }
-        });
+    parts.forEach((name, objects) -> {
+      for (ObjectNode object : objects) {
+        String file = parts.size() == 1 ? fileOf(object) : name + ".yaml";
+        (isPrivate(object) ? secrets : texts.computeIfAbsent(file, _ -> new ArrayList<>()))
+            .add(Yaml.block(object) + "\n");
+      }
+    });
     return new SetFiles(
         texts.entrySet().stream()
             .map(it -> new Source(it.getKey(), String.join(DIVIDER, it.getValue())))
@@ -264,14 +263,13 @@ public record SetFiles(List<Source> manifests, String secrets, List<Diagnostic> 
                           Stream.of(config, parts.routers(config, sharding.routers())),
                           IntStream.range(0, sharding.shards())
                               .mapToObj(number -> parts.shard(number, members)))
-                      .map(
-                          it ->
-                              PartFile.of(
-                                      it,
-                                      set.options().kubernetes(),
-                                      set.options().network(),
-                                      set.options().spread())
-                                  .source()))
+                      .map(it ->
+                          PartFile.of(
+                                  it,
+                                  set.options().kubernetes(),
+                                  set.options().network(),
+                                  set.options().spread())
+                              .source()))
               .toList();
       Bundle all =
           bundle(
@@ -302,13 +300,12 @@ public record SetFiles(List<Source> manifests, String secrets, List<Diagnostic> 
           new Source(
               MAINTENANCE,
               Stream.of(file.text().split(DIVIDER, -1))
-                  .filter(
-                      text ->
-                          !ParsedFile.of(MAINTENANCE, text)
-                              .objects()
-                              .getFirst()
-                              .kind()
-                              .startsWith("Role"))
+                  .filter(text ->
+                      !ParsedFile.of(MAINTENANCE, text)
+                          .objects()
+                          .getFirst()
+                          .kind()
+                          .startsWith("Role"))
                   .collect(Collectors.joining(DIVIDER))));
     }
 

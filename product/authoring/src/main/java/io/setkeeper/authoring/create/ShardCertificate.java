@@ -50,15 +50,13 @@ public sealed interface ShardCertificate {
       return new Covered();
     }
     return pod.serverFile("--tlsCertificateKeyFile", "--sslPEMKeyFile")
-        .flatMap(
-            entry ->
-                requested(growing, shard, entry)
-                    .or(
-                        () ->
-                            growing
-                                .sources()
-                                .find(Kind.SECRET, entry.secret())
-                                .map(secret -> issued(secret, entry.key(), shard))))
+        .flatMap(entry ->
+            requested(growing, shard, entry)
+                .or(() ->
+                    growing
+                        .sources()
+                        .find(Kind.SECRET, entry.secret())
+                        .map(secret -> issued(secret, entry.key(), shard))))
         .orElseGet(Unknown::new);
   }
 
@@ -67,11 +65,10 @@ public sealed interface ShardCertificate {
     return growing.certificates().stream()
         .filter(it -> Json.text(it.tree(), "spec", "secretName").equals(entry.secret()))
         .findFirst()
-        .map(
-            it ->
-                covers(Fields.texts(it.tree(), "spec", "dnsNames"), shard)
-                    ? new Covered()
-                    : new OfCertManager(it.name(), Optional.of(it.file())));
+        .map(it ->
+            covers(Fields.texts(it.tree(), "spec", "dnsNames"), shard)
+                ? new Covered()
+                : new OfCertManager(it.name(), Optional.of(it.file())));
   }
 
   private static ShardCertificate issued(JsonNode secret, String key, MongoSet shard) {

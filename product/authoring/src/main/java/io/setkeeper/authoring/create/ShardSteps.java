@@ -64,13 +64,12 @@ public record ShardSteps(
   private String identity() {
     return shard
         .newIdentity()
-        .map(
-            account ->
-                "The shard has no backups until their cloud identity trusts the ServiceAccount %s in the namespaces %s and %s:\n  docs/backup/cloud-identity.md#add-a-shard"
-                    .formatted(
-                        account,
-                        cluster.namespace(),
-                        CloudIdentity.restoreNamespace(cluster.namespace())))
+        .map(account ->
+            "The shard has no backups until their cloud identity trusts the ServiceAccount %s in the namespaces %s and %s:\n  docs/backup/cloud-identity.md#add-a-shard"
+                .formatted(
+                    account,
+                    cluster.namespace(),
+                    CloudIdentity.restoreNamespace(cluster.namespace())))
         .orElse("");
   }
 

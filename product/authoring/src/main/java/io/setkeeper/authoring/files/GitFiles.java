@@ -59,12 +59,11 @@ public final class GitFiles {
     return objects
         .items("Secret")
         .filter(it -> added.contains(it.file()) && SecretPatch.hasCredentials(it.tree()))
-        .map(
-            it ->
-                CheckCode.SECRET_IN_GIT.warning(
-                    it,
-                    "it has credentials in clear, and Git does not ignore its file",
-                    "Move it to a file that Git ignores, or encrypt it. If it was committed, rotate the credentials"))
+        .map(it ->
+            CheckCode.SECRET_IN_GIT.warning(
+                it,
+                "it has credentials in clear, and Git does not ignore its file",
+                "Move it to a file that Git ignores, or encrypt it. If it was committed, rotate the credentials"))
         .toList();
   }
 }

@@ -37,11 +37,8 @@ public final class Kustomization {
     return names.stream()
         .filter(it -> !it.equals("-"))
         .map(SourceReader::path)
-        .map(
-            it ->
-                Files.isDirectory(it)
-                    ? it
-                    : Objects.requireNonNullElse(it.getParent(), Path.of(".")))
+        .map(it ->
+            Files.isDirectory(it) ? it : Objects.requireNonNullElse(it.getParent(), Path.of(".")))
         .filter(it -> file(it).isPresent())
         .map(Path::toString)
         .distinct()
@@ -119,10 +116,9 @@ public final class Kustomization {
     return RENDERERS.stream()
         .flatMap(name -> environment.onPath(name).stream())
         .findFirst()
-        .orElseThrow(
-            () ->
-                new CommandException(
-                    "A kustomization needs kubectl or kustomize, and neither is on the PATH",
-                    "Install one: https://kubernetes.io/docs/tasks/tools/"));
+        .orElseThrow(() ->
+            new CommandException(
+                "A kustomization needs kubectl or kustomize, and neither is on the PATH",
+                "Install one: https://kubernetes.io/docs/tasks/tools/"));
   }
 }

@@ -73,12 +73,11 @@ record InheritedSettings(JoinRequest request, JoinSource source, NewSet asked, J
         given
             .minRetention()
             .or(declared::minRetention)
-            .or(
-                () ->
-                    sourceOplog()
-                        .map(OplogWindow::minRetention)
-                        .filter(Duration::isPositive)
-                        .map(it -> Duration.ofHours(Math.ceilDiv(it.toSeconds(), 3600)))));
+            .or(() ->
+                sourceOplog()
+                    .map(OplogWindow::minRetention)
+                    .filter(Duration::isPositive)
+                    .map(it -> Duration.ofHours(Math.ceilDiv(it.toSeconds(), 3600)))));
   }
 
   /** On volumes that the user has chosen, mongod's default of 5% stays if it is larger. */
@@ -154,11 +153,10 @@ record InheritedSettings(JoinRequest request, JoinSource source, NewSet asked, J
             .orElse(Math.max(oplogRoom(), OplogSpec.MIN_MEBIBYTES << 20));
     sourceOplog()
         .filter(it -> it.maxBytes() >> 20 > size >> 20)
-        .ifPresent(
-            it ->
-                notes.add(
-                    "The source has a larger oplog, of %s: see --storage and --oplog-size."
-                        .formatted(SizeText.of(it.maxBytes()))));
+        .ifPresent(it ->
+            notes.add(
+                "The source has a larger oplog, of %s: see --storage and --oplog-size."
+                    .formatted(SizeText.of(it.maxBytes()))));
     setup.oplogNote().ifPresent(notes::add);
 
     return notes;
@@ -167,9 +165,8 @@ record InheritedSettings(JoinRequest request, JoinSource source, NewSet asked, J
   private List<String> memberNotes() {
     List<String> notes = new ArrayList<>();
     memberAnnotations()
-        .forEach(
-            (key, value) ->
-                notes.add("A source member's tags were copied to %s: %s".formatted(key, value)));
+        .forEach((key, value) ->
+            notes.add("A source member's tags were copied to %s: %s".formatted(key, value)));
     List<String> lost = new ArrayList<>();
     SourceTags.missing(sourceMembers(), tags()).forEach(it -> lost.add("the tags " + it));
     if (sourceMembers().stream().anyMatch(it -> it.hidden() || it.delaySecs() > 0)) {

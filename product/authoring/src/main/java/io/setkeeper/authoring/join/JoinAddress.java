@@ -26,11 +26,10 @@ public sealed interface JoinAddress {
   static JoinAddress parse(String text, String namespace) {
     return Uri.parse(text.strip())
         .or(() -> Workload.parse(text.strip(), namespace))
-        .orElseThrow(
-            () ->
-                new CommandException(
-                    "--join names neither a valid connection string nor a workload",
-                    "Use mongodb://HOST:PORT, [NAMESPACE/]statefulset/NAME or [NAMESPACE/]deployment/NAME. Percent-encode special characters in a password"));
+        .orElseThrow(() ->
+            new CommandException(
+                "--join names neither a valid connection string nor a workload",
+                "Use mongodb://HOST:PORT, [NAMESPACE/]statefulset/NAME or [NAMESPACE/]deployment/NAME. Percent-encode special characters in a password"));
   }
 
   /**
@@ -47,12 +46,11 @@ public sealed interface JoinAddress {
     public static Optional<Workload> parse(String text, String namespace) {
       return Optional.of(FORM.matcher(text))
           .filter(Matcher::matches)
-          .map(
-              it ->
-                  new Workload(
-                      Objects.requireNonNullElse(it.group(1), namespace),
-                      it.group(2) == null ? "deployment" : "statefulset",
-                      it.group(3)));
+          .map(it ->
+              new Workload(
+                  Objects.requireNonNullElse(it.group(1), namespace),
+                  it.group(2) == null ? "deployment" : "statefulset",
+                  it.group(3)));
     }
 
     /** Its path on the API server. */
@@ -146,10 +144,9 @@ public sealed interface JoinAddress {
   static JoinAddress parseActiveSite(String text, String namespace) {
     return Workload.parse(text.strip(), namespace)
         .filter(it -> it.kind().equals("statefulset"))
-        .orElseThrow(
-            () ->
-                new CommandException(
-                    "--standby-of needs a StatefulSet with Setkeeper's sidecar",
-                    StandbyChecks.NOT_SETKEEPER.remedy()));
+        .orElseThrow(() ->
+            new CommandException(
+                "--standby-of needs a StatefulSet with Setkeeper's sidecar",
+                StandbyChecks.NOT_SETKEEPER.remedy()));
   }
 }

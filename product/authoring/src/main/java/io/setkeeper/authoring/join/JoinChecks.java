@@ -95,11 +95,10 @@ final class JoinChecks {
     if (SourceKinds.ofWorkload(workload).isEmpty()) {
       found.addAll(SourceKinds.automation(workload, cluster));
       SetkeeperSource.of(workload)
-          .ifPresent(
-              it -> {
-                found.addAll(setup.sidecarObstacles(it, cluster));
-                found.addAll(it.obstacles(set));
-              });
+          .ifPresent(it -> {
+            found.addAll(setup.sidecarObstacles(it, cluster));
+            found.addAll(it.obstacles(set));
+          });
     }
     if (request.context().isPresent() || !workload.address().namespace().equals(set.namespace())) {
       return;
@@ -115,13 +114,12 @@ final class JoinChecks {
     }
     workload.services(set.podLabels()).stream()
         .filter(workload.services(workload.podLabels())::contains)
-        .forEach(
-            it ->
-                found.add(
-                    JoinCode.NAME_CONFLICT.error(
-                        "Its Service %s would also send clients to the new pods"
-                            .formatted(Json.name(it)),
-                        "Narrow the selector of that Service, or choose another namespace with -n.")));
+        .forEach(it ->
+            found.add(
+                JoinCode.NAME_CONFLICT.error(
+                    "Its Service %s would also send clients to the new pods"
+                        .formatted(Json.name(it)),
+                    "Narrow the selector of that Service, or choose another namespace with -n.")));
   }
 
   private void server(JoinSource.Server server, Instant now) {
@@ -227,17 +225,15 @@ final class JoinChecks {
         .survey()
         .replication()
         .map(it -> it.self().host())
-        .filter(
-            it ->
-                server.survey().options().tlsMode().connectsWithTls()
-                    && !SourceTls.covers(tls.served(), it))
-        .ifPresent(
-            it ->
-                found.add(
-                    JoinCode.TLS.error(
-                        "The certificate of its member %s lacks that name, so the new members would reject it"
-                            .formatted(it),
-                        "Give each member a certificate with its name in the config.")));
+        .filter(it ->
+            server.survey().options().tlsMode().connectsWithTls()
+                && !SourceTls.covers(tls.served(), it))
+        .ifPresent(it ->
+            found.add(
+                JoinCode.TLS.error(
+                    "The certificate of its member %s lacks that name, so the new members would reject it"
+                        .formatted(it),
+                    "Give each member a certificate with its name in the config.")));
     if (set.certificates() instanceof CertificateSource.ManagedCa) {
       found.add(
           JoinCode.TLS.error(
@@ -245,13 +241,12 @@ final class JoinChecks {
               "Omit that option, or name the issuer of its own CA with --issuer or --cluster-issuer."));
     } else if (source.certificate().isPresent()) {
       certificateFaults(source.certificate().get(), tls, now)
-          .ifPresent(
-              it ->
-                  found.add(
-                      JoinCode.TLS.error(
-                          "The new members can't use --join-certificate-from: " + it,
-                          "Use a certificate from its CA, with an unencrypted key, for server and client authentication, and for: "
-                              + String.join(", ", certificateNames()))));
+          .ifPresent(it ->
+              found.add(
+                  JoinCode.TLS.error(
+                      "The new members can't use --join-certificate-from: " + it,
+                      "Use a certificate from its CA, with an unencrypted key, for server and client authentication, and for: "
+                          + String.join(", ", certificateNames()))));
     } else if (!usesCertManager && tls.authority().isEmpty()) {
       found.add(
           JoinCode.TLS.error(
@@ -294,21 +289,18 @@ final class JoinChecks {
     replication.peers().stream()
         .filter(it -> !it.healthy())
         .flatMap(it -> replication.config().member(it.id()).stream())
-        .forEach(
-            it ->
-                found.add(
-                    JoinCode.UNAVAILABLE.warning(
-                        "Its member %s is unreachable".formatted(it.host()),
-                        setup.remedyForUnreachable(it.host(), cluster))));
+        .forEach(it ->
+            found.add(
+                JoinCode.UNAVAILABLE.warning(
+                    "Its member %s is unreachable".formatted(it.host()),
+                    setup.remedyForUnreachable(it.host(), cluster))));
     replication
         .targetFeatures()
-        .ifPresent(
-            it ->
-                found.add(
-                    JoinCode.UNFINISHED_OPERATION.error(
-                        "A change of its featureCompatibilityVersion to %s is unfinished"
-                            .formatted(it),
-                        "Run setFeatureCompatibilityVersion again on the primary.")));
+        .ifPresent(it ->
+            found.add(
+                JoinCode.UNFINISHED_OPERATION.error(
+                    "A change of its featureCompatibilityVersion to %s is unfinished".formatted(it),
+                    "Run setFeatureCompatibilityVersion again on the primary.")));
   }
 
   private void writeConcerns(Replication replication) {
@@ -373,22 +365,20 @@ final class JoinChecks {
     }
     replication
         .oplog()
-        .filter(
-            it ->
-                it.bytesFor(syncTime) > it.maxBytes() && it.minRetention().compareTo(syncTime) < 0)
-        .ifPresent(
-            it ->
-                found.add(
-                    JoinCode.OPLOG.warning(
-                        "Its oplog is too short: it holds %s, and about %s would be written during an initial sync of %s"
-                            .formatted(
-                                Quantity.of(it.maxBytes()),
-                                Quantity.of(it.bytesFor(syncTime)),
-                                Plural.of(Math.ceilDiv(syncTime.toSeconds(), 60), "minute")),
-                        "Run on each member, if its disk has the space: db.adminCommand({replSetResizeOplog: 1, size: %d})"
-                            .formatted(
-                                Math.max(
-                                    OplogSpec.MIN_MEBIBYTES,
-                                    it.bytesFor(syncTime.multipliedBy(3)) >> 20)))));
+        .filter(it ->
+            it.bytesFor(syncTime) > it.maxBytes() && it.minRetention().compareTo(syncTime) < 0)
+        .ifPresent(it ->
+            found.add(
+                JoinCode.OPLOG.warning(
+                    "Its oplog is too short: it holds %s, and about %s would be written during an initial sync of %s"
+                        .formatted(
+                            Quantity.of(it.maxBytes()),
+                            Quantity.of(it.bytesFor(syncTime)),
+                            Plural.of(Math.ceilDiv(syncTime.toSeconds(), 60), "minute")),
+                    "Run on each member, if its disk has the space: db.adminCommand({replSetResizeOplog: 1, size: %d})"
+                        .formatted(
+                            Math.max(
+                                OplogSpec.MIN_MEBIBYTES,
+                                it.bytesFor(syncTime.multipliedBy(3)) >> 20)))));
   }
 }

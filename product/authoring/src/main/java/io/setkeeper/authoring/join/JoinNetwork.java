@@ -102,13 +102,11 @@ record JoinNetwork(NewSet set, Optional<SourceWorkload> workload, ReplicaSetConf
   List<ObjectNode> peers(List<String> networks) {
     Stream<ObjectNode> pods =
         workload
-            .map(
-                it ->
-                    memberLabels(it)
-                        .map(labels -> peer(it.address().namespace(), identifying(labels, it))))
-            .orElseGet(
-                () ->
-                    hosts().flatMap(it -> namespaceOf(it).stream()).map(it -> peer(it, Map.of())));
+            .map(it ->
+                memberLabels(it)
+                    .map(labels -> peer(it.address().namespace(), identifying(labels, it))))
+            .orElseGet(() ->
+                hosts().flatMap(it -> namespaceOf(it).stream()).map(it -> peer(it, Map.of())));
     Stream<ObjectNode> blocks =
         Stream.concat(
                 networks.stream(),
@@ -126,12 +124,10 @@ record JoinNetwork(NewSet set, Optional<SourceWorkload> workload, ReplicaSetConf
     return Stream.concat(
         Stream.of(source.podLabels()),
         source.all(Kind.POD).stream()
-            .filter(
-                pod ->
-                    hosts().anyMatch(it -> it.startsWith(Json.name(pod) + "."))
-                        || JoinObjects.companionsOf(source.address().name()).stream()
-                            .anyMatch(
-                                it -> StatefulSetObject.ordinal(Json.name(pod), it).isPresent()))
+            .filter(pod ->
+                hosts().anyMatch(it -> it.startsWith(Json.name(pod) + "."))
+                    || JoinObjects.companionsOf(source.address().name()).stream()
+                        .anyMatch(it -> StatefulSetObject.ordinal(Json.name(pod), it).isPresent()))
             .map(Meta::labels));
   }
 
@@ -157,17 +153,12 @@ record JoinNetwork(NewSet set, Optional<SourceWorkload> workload, ReplicaSetConf
    */
   List<ObjectNode> sourcePolicies() {
     return workload.stream()
-        .flatMap(
-            source ->
-                source.all(Kind.NETWORK_POLICY).stream()
-                    .filter(
-                        policy ->
-                            memberLabels(source)
-                                .anyMatch(it -> PodSelector.policyAppliesTo(policy, it)))
-                    .flatMap(
-                        policy ->
-                            addition(policy, source, set.name() + "-join-" + Json.name(policy))
-                                .stream()))
+        .flatMap(source ->
+            source.all(Kind.NETWORK_POLICY).stream()
+                .filter(policy ->
+                    memberLabels(source).anyMatch(it -> PodSelector.policyAppliesTo(policy, it)))
+                .flatMap(policy ->
+                    addition(policy, source, set.name() + "-join-" + Json.name(policy)).stream()))
         .toList();
   }
 
@@ -241,10 +232,9 @@ record JoinNetwork(NewSet set, Optional<SourceWorkload> workload, ReplicaSetConf
       List<Integer> ports = isIngress ? List.of(source.port()) : routablePorts();
       List<ObjectNode> outside =
           Fields.objects(present, rules).stream()
-              .filter(
-                  it ->
-                      it.path(isIngress ? "from" : "to").isEmpty()
-                          || !it.findValues("ipBlock").isEmpty())
+              .filter(it ->
+                  it.path(isIngress ? "from" : "to").isEmpty()
+                      || !it.findValues("ipBlock").isEmpty())
               .filter(it -> !isForProbes(it))
               .toList();
       if (hosts().allMatch(it -> isExternal(it, source))
@@ -282,10 +272,9 @@ record JoinNetwork(NewSet set, Optional<SourceWorkload> workload, ReplicaSetConf
     for (String type : List.of("Ingress", "Egress")) {
       String rules = type.toLowerCase(Locale.ROOT);
       source.all(Kind.NETWORK_POLICY).stream()
-          .filter(
-              it ->
-                  PodSelector.policyAppliesTo(it, source.podLabels())
-                      && Fields.texts(it, "spec", "policyTypes").contains(type))
+          .filter(it ->
+              PodSelector.policyAppliesTo(it, source.podLabels())
+                  && Fields.texts(it, "spec", "policyTypes").contains(type))
           .forEach(it -> Json.list(spec, rules).addAll(Fields.objects(it, "spec", rules)));
       if (spec.has(rules)) {
         Json.list(spec, "policyTypes").add(type);

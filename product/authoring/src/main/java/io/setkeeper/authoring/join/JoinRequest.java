@@ -40,14 +40,12 @@ public record JoinRequest(
     certificate = List.copyOf(certificate);
     networks =
         networks.stream()
-            .map(
-                it ->
-                    JoinNetwork.cidr(it)
-                        .orElseThrow(
-                            () ->
-                                new CommandException(
-                                    "--join-allow: '%s' is not a network".formatted(it),
-                                    "Use an IP address, or a CIDR such as 10.1.0.0/24")))
+            .map(it ->
+                JoinNetwork.cidr(it)
+                    .orElseThrow(() ->
+                        new CommandException(
+                            "--join-allow: '%s' is not a network".formatted(it),
+                            "Use an IP address, or a CIDR such as 10.1.0.0/24")))
             .toList();
   }
 

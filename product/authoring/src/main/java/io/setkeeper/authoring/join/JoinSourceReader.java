@@ -124,12 +124,11 @@ final class JoinSourceReader {
                           .formatted(host, failure.why().replace(host + ": ", "")));
       case JoinAddress.Workload address -> {
         Kube api =
-            kube.orElseThrow(
-                () ->
-                    new CommandException(
-                        request.purpose().option()
-                            + " names a workload, but no Kubernetes cluster is named",
-                        "Add --context CONTEXT"));
+            kube.orElseThrow(() ->
+                new CommandException(
+                    request.purpose().option()
+                        + " names a workload, but no Kubernetes cluster is named",
+                    "Add --context CONTEXT"));
         SourceWorkload workload = workload(api, address, request.purpose().option());
         try (Forwards forwards = new Forwards(api, address.namespace())) {
           Map<HostPort, String> pods = new LinkedHashMap<>();
@@ -158,20 +157,18 @@ final class JoinSourceReader {
     String namespace = address.namespace();
     ObjectNode object =
         kube.findAt(address.path())
-            .orElseThrow(
-                () ->
-                    new CommandException(
-                        "There is no %s %s in namespace %s"
-                            .formatted(address.kind(), address.name(), namespace),
-                        "Name its namespace, as in %s NAMESPACE/%s/%s. For another Kubernetes cluster, add --join-context. To find it: kubectl get statefulsets,deployments -A"
-                            .formatted(option, address.kind(), address.name())));
+            .orElseThrow(() ->
+                new CommandException(
+                    "There is no %s %s in namespace %s"
+                        .formatted(address.kind(), address.name(), namespace),
+                    "Name its namespace, as in %s NAMESPACE/%s/%s. For another Kubernetes cluster, add --join-context. To find it: kubectl get statefulsets,deployments -A"
+                        .formatted(option, address.kind(), address.name())));
     boolean isUnmanaged =
         SourceKinds.percona(object)
-            .flatMap(
-                it ->
-                    kube.findAt(
-                        "/apis/psmdb.percona.com/v1/namespaces/%s/perconaservermongodbs/%s"
-                            .formatted(namespace, it)))
+            .flatMap(it ->
+                kube.findAt(
+                    "/apis/psmdb.percona.com/v1/namespaces/%s/perconaservermongodbs/%s"
+                        .formatted(namespace, it)))
             .filter(it -> Fields.flag(it, "spec", "unmanaged"))
             .isPresent();
     return new SourceWorkload(
@@ -227,12 +224,8 @@ final class JoinSourceReader {
     }
     Optional<TlsSettings> settings =
         tls.map(it -> settings(it, host, files))
-            .or(
-                () ->
-                    request
-                        .uri()
-                        .filter(it -> it.enables("tls", "ssl"))
-                        .map(_ -> TlsSettings.DEFAULT));
+            .or(() ->
+                request.uri().filter(it -> it.enables("tls", "ssl")).map(_ -> TlsSettings.DEFAULT));
     try (Mongods mongods = open(Optional.empty(), settings)) {
       return new Attempt(
           Optional.of(new Contact(host, mongods.survey(host).role(), tls, settings)),

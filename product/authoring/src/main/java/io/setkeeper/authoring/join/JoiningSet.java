@@ -66,10 +66,9 @@ public final class JoiningSet {
     Optional<Kube> kube =
         request
             .context()
-            .map(
-                it ->
-                    KubeContext.read(
-                        context.flatMap(KubeContext::file), Optional.of(it), request.environment()))
+            .map(it ->
+                KubeContext.read(
+                    context.flatMap(KubeContext::file), Optional.of(it), request.environment()))
             .or(() -> context)
             .map(KubeContext::open);
     try {
@@ -114,10 +113,9 @@ public final class JoiningSet {
             annotations(),
             server
                 .keys()
-                .map(
-                    it ->
-                        new JoinSettings.Authentication(
-                            survey.options().authMode(), it, sidecarUser(), declaresUser())),
+                .map(it ->
+                    new JoinSettings.Authentication(
+                        survey.options().authMode(), it, sidecarUser(), declaresUser())),
             survey.options().tlsMode(),
             !survey.options().requiresClientCertificates(),
             network.peers(request.networks()),
@@ -244,10 +242,9 @@ public final class JoiningSet {
         .flatMap(
             it -> Quantity.parse(Json.text(it.container().tree(), "resources", "limits", "memory")))
         .filter(it -> it.compareTo(set.members().memory()) > 0)
-        .map(
-            it ->
-                "The source's mongod has %s of memory, and the new ones only %s: see --memory."
-                    .formatted(it, set.members().memory()));
+        .map(it ->
+            "The source's mongod has %s of memory, and the new ones only %s: see --memory."
+                .formatted(it, set.members().memory()));
   }
 
   /** One error that lists all obstacles. */

@@ -85,13 +85,12 @@ final class NameChecks {
     hosts.stream()
         .filter(it -> !hasRoutableNames() && JoinNetwork.isExternal(it, workload))
         .findFirst()
-        .ifPresent(
-            it ->
-                found.add(
-                    JoinCode.NAME_RESOLUTION.warning(
-                        "Its member %s has an external name, but clients outside the Kubernetes cluster can't resolve the new pods' names"
-                            .formatted(it),
-                        routableNamesRemedy())));
+        .ifPresent(it ->
+            found.add(
+                JoinCode.NAME_RESOLUTION.warning(
+                    "Its member %s has an external name, but clients outside the Kubernetes cluster can't resolve the new pods' names"
+                        .formatted(it),
+                    routableNamesRemedy())));
   }
 
   private boolean hasRoutableNames() {

@@ -57,19 +57,17 @@ record SecretReferences(Environment environment, Optional<Kube> kube, String nam
 
   private String entry(String option, String in, String name, String key) {
     Kube api =
-        kube.orElseThrow(
-            () ->
-                new CommandException(
-                    option + " names a Secret, but no Kubernetes cluster is named",
-                    "Add --context CONTEXT"));
+        kube.orElseThrow(() ->
+            new CommandException(
+                option + " names a Secret, but no Kubernetes cluster is named",
+                "Add --context CONTEXT"));
     return api.find(Ref.to(Kind.SECRET, in, name))
         .flatMap(it -> KeyText.in(it, key))
-        .orElseThrow(
-            () ->
-                new CommandException(
-                    "%s: namespace %s has no Secret %s with the key %s"
-                        .formatted(option, in, name, key),
-                    "Check the names: kubectl describe secret %s -n %s".formatted(name, in)));
+        .orElseThrow(() ->
+            new CommandException(
+                "%s: namespace %s has no Secret %s with the key %s"
+                    .formatted(option, in, name, key),
+                "Check the names: kubectl describe secret %s -n %s".formatted(name, in)));
   }
 
   /** The message omits the reference, because it may be the password itself. */

@@ -37,10 +37,9 @@ record SetkeeperSource(SourceWorkload workload) {
 
   static Optional<SetkeeperSource> of(SourceWorkload workload) {
     return Optional.of(workload)
-        .filter(
-            it ->
-                it.template().sidecars().stream().anyMatch(Container::isSetkeeper)
-                    || it.runsSetkeeper())
+        .filter(it ->
+            it.template().sidecars().stream().anyMatch(Container::isSetkeeper)
+                || it.runsSetkeeper())
         .map(SetkeeperSource::new);
   }
 
@@ -98,17 +97,13 @@ record SetkeeperSource(SourceWorkload workload) {
         workload
             .sources()
             .find(Kind.SECRET, name)
-            .ifPresent(
-                secret -> {
-                  ObjectNode copy =
-                      Meta.create(
-                          "v1",
-                          "Secret",
-                          set.namespace(),
-                          sharesNamespace ? renamed(name, set) : name);
-                  copy.setAll(secret.deepCopy().asObject().retain("data", "stringData"));
-                  copies.computeIfAbsent(kind, _ -> new ArrayList<>()).add(copy);
-                });
+            .ifPresent(secret -> {
+              ObjectNode copy =
+                  Meta.create(
+                      "v1", "Secret", set.namespace(), sharesNamespace ? renamed(name, set) : name);
+              copy.setAll(secret.deepCopy().asObject().retain("data", "stringData"));
+              copies.computeIfAbsent(kind, _ -> new ArrayList<>()).add(copy);
+            });
       }
     }
     return copies;
@@ -156,10 +151,9 @@ record SetkeeperSource(SourceWorkload workload) {
             MaintenanceAnnotations.MAX_STORAGE,
             MaintenanceAnnotations.REBUILD,
             MaintenanceAnnotations.SPREAD)
-        .filter(
-            it ->
-                annotations().containsKey(it)
-                    && !set.options().maintenance().annotations().containsKey(it))
+        .filter(it ->
+            annotations().containsKey(it)
+                && !set.options().maintenance().annotations().containsKey(it))
         .map(it -> it + "=" + annotations().get(it))
         .reduce((first, second) -> first + " and " + second)
         .map("Each site has its own maintenance policy. Only the active site has %s."::formatted);
@@ -169,9 +163,8 @@ record SetkeeperSource(SourceWorkload workload) {
     return workload
         .template()
         .backup()
-        .map(
-            it ->
-                BackupVariables.of(it.tree(), workload.sources()).values().get("RESTIC_REPOSITORY"))
+        .map(it ->
+            BackupVariables.of(it.tree(), workload.sources()).values().get("RESTIC_REPOSITORY"))
         .map(SetkeeperSource::withoutSlash);
   }
 

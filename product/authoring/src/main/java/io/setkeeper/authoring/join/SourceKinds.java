@@ -85,7 +85,8 @@ final class SourceKinds {
               1. Take a backup, and stop the operator.
               2. Delete the custom resource with --cascade=orphan. Without that, its key file is deleted too.
               3. In the StatefulSet, remove the agent, and start mongod with the same set name, key file and TLS files.
-              4. Add the sidecar with setkeeper modernize (docs/deploy/adopt.md), or run this command again."""));
+              4. Add the sidecar with setkeeper modernize (docs/deploy/adopt.md), or run this command again.\
+              """));
     }
     return workload.runningPods().isEmpty()
         ? Optional.of(
@@ -101,20 +102,20 @@ final class SourceKinds {
     Optional<String> percona = percona(workload.object());
     if (percona.isEmpty()) {
       OperatorCheck.operator(workload.object())
-          .ifPresent(
-              it ->
-                  found.add(
-                      JoinCode.AUTOMATION.warning(
-                          "It belongs to %s, which may remove members that it does not know"
-                              .formatted(it),
-                          "Stop that operator for the migration.")));
+          .ifPresent(it ->
+              found.add(
+                  JoinCode.AUTOMATION.warning(
+                      "It belongs to %s, which may remove members that it does not know"
+                          .formatted(it),
+                      "Stop that operator for the migration.")));
     } else if (!workload.isUnmanaged()) {
       found.add(
           JoinCode.AUTOMATION.error(
               "Percona's operator manages it, and removes members that it does not know",
               """
               This procedure is untested. If the members use X.509, first switch them to a key file with spec.secrets.keyFile. Then:
-                kubectl patch psmdb %s -n %s%s --type merge -p '{"spec":{"unmanaged":true,"updateStrategy":"RollingUpdate"}}'"""
+                kubectl patch psmdb %s -n %s%s --type merge -p '{"spec":{"unmanaged":true,"updateStrategy":"RollingUpdate"}}'\
+              """
                   .formatted(percona.get(), workload.address().namespace(), cluster)));
     }
     if (workload
@@ -128,12 +129,11 @@ final class SourceKinds {
     }
     workload.template().knownSidecars().stream()
         .filter(it -> !it.isSetkeeper() && !workload.runsSetkeeper())
-        .forEach(
-            it ->
-                found.add(
-                    JoinCode.AUTOMATION.error(
-                        "Its container %s rewrites the config".formatted(it.name()),
-                        "Remove that container. Or keep this StatefulSet, and replace the container with setkeeper modernize (docs/deploy/adopt.md).")));
+        .forEach(it ->
+            found.add(
+                JoinCode.AUTOMATION.error(
+                    "Its container %s rewrites the config".formatted(it.name()),
+                    "Remove that container. Or keep this StatefulSet, and replace the container with setkeeper modernize (docs/deploy/adopt.md).")));
     return found;
   }
 

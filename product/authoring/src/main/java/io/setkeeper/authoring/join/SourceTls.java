@@ -32,18 +32,15 @@ record SourceTls(
         .filter(it -> it.trusts(served))
         .reduce(CertificateText::with)
         .map(it -> withIssuers(it, files))
-        .map(
-            trusted ->
-                new SourceTls(
-                    served,
-                    trusted,
-                    withKey(trusted.split().stream().filter(SourceTls::mayIssue), texts)
-                        .map(CertificateAuthority::new),
-                    withKey(
-                        texts.stream()
-                            .map(it -> new CertificateText(NAME, it))
-                            .filter(trusted::trusts),
-                        texts)));
+        .map(trusted ->
+            new SourceTls(
+                served,
+                trusted,
+                withKey(trusted.split().stream().filter(SourceTls::mayIssue), texts)
+                    .map(CertificateAuthority::new),
+                withKey(
+                    texts.stream().map(it -> new CertificateText(NAME, it)).filter(trusted::trusts),
+                    texts)));
   }
 
   /** Adds the files with the CAs above an intermediate one, because mongod needs the root. */

@@ -82,12 +82,10 @@ record SourceWorkload(
     List<Container> all = template().containers();
     return server()
         .map(MongodSpec::container)
-        .or(
-            () ->
-                all.stream()
-                    .filter(
-                        it -> KnownImages.isMongod(it.image()) || it.name().matches("mongo(db?)?"))
-                    .findFirst())
+        .or(() ->
+            all.stream()
+                .filter(it -> KnownImages.isMongod(it.image()) || it.name().matches("mongo(db?)?"))
+                .findFirst())
         .orElseGet(all::getFirst);
   }
 
@@ -99,12 +97,11 @@ record SourceWorkload(
     return server()
         .flatMap(it -> it.value("--port"))
         .or(() -> variable("MONGODB_PORT_NUMBER"))
-        .or(
-            () ->
-                Fields.objects(container().tree(), "ports").stream()
-                    .filter(it -> Json.text(it, "name").matches("mongo(db?)?"))
-                    .map(it -> Json.text(it, "containerPort"))
-                    .findFirst())
+        .or(() ->
+            Fields.objects(container().tree(), "ports").stream()
+                .filter(it -> Json.text(it, "name").matches("mongo(db?)?"))
+                .map(it -> Json.text(it, "containerPort"))
+                .findFirst())
         .filter(it -> it.matches("\\d{1,5}"))
         .map(Integer::parseInt)
         .orElse(HostPort.DEFAULT_PORT);
@@ -158,11 +155,8 @@ record SourceWorkload(
   /** A file of mongod's container, if it comes from a Secret. */
   Optional<String> file(String path) {
     return SecretEntry.ofFile(template().spec(), container(), path)
-        .flatMap(
-            entry ->
-                sources
-                    .find(Kind.SECRET, entry.secret())
-                    .flatMap(it -> KeyText.in(it, entry.key())));
+        .flatMap(entry ->
+            sources.find(Kind.SECRET, entry.secret()).flatMap(it -> KeyText.in(it, entry.key())));
   }
 
   /**
@@ -172,15 +166,12 @@ record SourceWorkload(
     return new PodReferences(template().spec())
         .all()
         .filter(it -> it.kind() == Kind.SECRET || it.kind() == Kind.CONFIG_MAP)
-        .flatMap(
-            it ->
-                Stream.concat(
-                    entries(it.kind(), it.name()),
-                    sources.find(it.kind(), it.name()).stream()
-                        .flatMap(
-                            found ->
-                                entries(
-                                    Kind.SECRET, Meta.annotation(found, Annotations.CA_SECRET)))))
+        .flatMap(it ->
+            Stream.concat(
+                entries(it.kind(), it.name()),
+                sources.find(it.kind(), it.name()).stream()
+                    .flatMap(found ->
+                        entries(Kind.SECRET, Meta.annotation(found, Annotations.CA_SECRET)))))
         .filter(it -> it.contains("-----BEGIN "))
         .distinct()
         .toList();
@@ -199,20 +190,18 @@ record SourceWorkload(
     return Stream.concat(
             all(Kind.PERSISTENT_VOLUME_CLAIM).stream().filter(it -> used.contains(Json.name(it))),
             new StatefulSetObject(object).claimTemplates().stream())
-        .flatMap(
-            it ->
-                Quantity.parse(Json.text(it, "spec", "resources", "requests", "storage")).stream())
+        .flatMap(it ->
+            Quantity.parse(Json.text(it, "spec", "resources", "requests", "storage")).stream())
         .max(Comparator.naturalOrder());
   }
 
   /** The Services of its namespace that select pods with these labels. */
   List<JsonNode> services(Map<String, String> labels) {
     return all(Kind.SERVICE).stream()
-        .filter(
-            it ->
-                PodSelector.of("Service", it)
-                    .filter(wanted -> Fields.matches(wanted, labels))
-                    .isPresent())
+        .filter(it ->
+            PodSelector.of("Service", it)
+                .filter(wanted -> Fields.matches(wanted, labels))
+                .isPresent())
         .toList();
   }
 }

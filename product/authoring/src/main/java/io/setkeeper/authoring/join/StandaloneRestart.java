@@ -44,18 +44,16 @@ record StandaloneRestart(
     return JoinCode.STANDALONE.error(
         PROBLEM,
         workload
-                .map(
-                    it ->
-                        "Check that the nodes can still pull %s, and that it is still MongoDB %s.\n"
-                            .formatted(it.container().image(), server.survey().version()))
+                .map(it ->
+                    "Check that the nodes can still pull %s, and that it is still MongoDB %s.\n"
+                        .formatted(it.container().image(), server.survey().version()))
                 .orElse("")
             + "Restart it once as a replica set. Its data and users stay. It is unavailable from the restart until the initiation:\n"
             + (workload.map(this::restart).orElseGet(this::manualRestart) + "\n" + initiation())
                 .indent(2)
             + workload
-                .map(
-                    _ ->
-                        "From then on, don't let Helm or GitOps apply its old manifest, which would undo this.\n")
+                .map(_ ->
+                    "From then on, don't let Helm or GitOps apply its old manifest, which would undo this.\n")
                 .orElse("")
             + "Then restart its clients, without directConnection: those that connected to a standalone never follow a new primary.\n"
             + "Then run this command again.");
@@ -86,9 +84,10 @@ record StandaloneRestart(
   private String manualRestart() {
     return needsKey()
         ? """
-          (umask 077; openssl rand -hex 32 > KEYFILE)
-          # Make mongod's user the owner of KEYFILE.
-          # Restart mongod with --replSet %s --keyFile KEYFILE (replication.replSetName and security.keyFile)."""
+        (umask 077; openssl rand -hex 32 > KEYFILE)
+        # Make mongod's user the owner of KEYFILE.
+        # Restart mongod with --replSet %s --keyFile KEYFILE (replication.replSetName and security.keyFile).\
+        """
             .formatted(SET_NAME)
         : "# Restart mongod with --replSet %s (replication.replSetName).".formatted(SET_NAME);
   }
@@ -99,14 +98,12 @@ record StandaloneRestart(
     List<String> lines = new ArrayList<>();
     lines.add(
         certifiedService(source)
-            .map(
-                it ->
-                    "kubectl patch service %s%s -p '{\"spec\":{\"publishNotReadyAddresses\":true}}'"
-                        .formatted(it, in))
-            .orElseGet(
-                () ->
-                    "echo %s | kubectl apply%s -f -"
-                        .formatted(ShellWord.of(service(source).toString()), in)));
+            .map(it ->
+                "kubectl patch service %s%s -p '{\"spec\":{\"publishNotReadyAddresses\":true}}'"
+                    .formatted(it, in))
+            .orElseGet(() ->
+                "echo %s | kubectl apply%s -f -"
+                    .formatted(ShellWord.of(service(source).toString()), in)));
     if (patch.isEmpty()) {
       lines.add(manualRestart());
     } else {
@@ -127,11 +124,9 @@ record StandaloneRestart(
   private Optional<ObjectNode> patch(SourceWorkload source) {
     return conversion(source)
         .patch(source.object(), source.template(), livePod(source))
-        .filter(
-            it ->
-                PodTemplate.of(it).containers().stream()
-                    .noneMatch(
-                        container -> Passwords.areIn(Fields.texts(container.tree(), "args"))));
+        .filter(it ->
+            PodTemplate.of(it).containers().stream()
+                .noneMatch(container -> Passwords.areIn(Fields.texts(container.tree(), "args"))));
   }
 
   private StandaloneConversion conversion(SourceWorkload source) {
@@ -165,17 +160,15 @@ record StandaloneRestart(
   /** An existing Service whose name is in the certificate, which would not cover a new one. */
   private Optional<String> certifiedService(SourceWorkload source) {
     return source.services(source.podLabels()).stream()
-        .filter(
-            it ->
-                Fields.objects(it, "spec", "ports").stream()
-                    .anyMatch(port -> Fields.number(port, 0, "port") == source.port()))
+        .filter(it ->
+            Fields.objects(it, "spec", "ports").stream()
+                .anyMatch(port -> Fields.number(port, 0, "port") == source.port()))
         .map(Json::name)
-        .filter(
-            it ->
-                server
-                    .tls()
-                    .filter(tls -> SourceTls.covers(tls.served(), host(source, it)))
-                    .isPresent())
+        .filter(it ->
+            server
+                .tls()
+                .filter(tls -> SourceTls.covers(tls.served(), host(source, it)))
+                .isPresent())
         .findFirst();
   }
 
@@ -190,10 +183,9 @@ record StandaloneRestart(
   String initiation() {
     HostPort member =
         workload
-            .map(
-                it ->
-                    new HostPort(
-                        host(it, certifiedService(it).orElseGet(() -> memberName(it))), it.port()))
+            .map(it ->
+                new HostPort(
+                    host(it, certifiedService(it).orElseGet(() -> memberName(it))), it.port()))
             .orElse(server.address());
     StringBuilder shell = new StringBuilder("mongosh --quiet --port " + member.port());
     if (options().tlsMode() == TlsMode.REQUIRE) {
@@ -217,14 +209,13 @@ record StandaloneRestart(
             .formatted(
                 options().setName().filter(it -> it.matches("[-\\w.]+")).orElse(SET_NAME), member));
     return workload
-        .map(
-            it ->
-                "until kubectl exec %s%s -c %s -- sh -c %s; do sleep 1; done"
-                    .formatted(
-                        it.address().arguments(),
-                        cluster,
-                        it.container().name(),
-                        ShellWord.of(shell.toString())))
+        .map(it ->
+            "until kubectl exec %s%s -c %s -- sh -c %s; do sleep 1; done"
+                .formatted(
+                    it.address().arguments(),
+                    cluster,
+                    it.container().name(),
+                    ShellWord.of(shell.toString())))
         .orElseGet(shell::toString);
   }
 }

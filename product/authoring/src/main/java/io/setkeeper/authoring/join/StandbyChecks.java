@@ -60,11 +60,10 @@ record StandbyChecks(SourceWorkload workload, String cluster) {
     }
     return situation()
         .migration()
-        .map(
-            _ ->
-                JoinCode.UNFINISHED_OPERATION.error(
-                    "It has an unfinished migration",
-                    "Finish that first. For the command, see:\n  " + command("status")));
+        .map(_ ->
+            JoinCode.UNFINISHED_OPERATION.error(
+                "It has an unfinished migration",
+                "Finish that first. For the command, see:\n  " + command("status")));
   }
 
   Optional<Diagnostic> members(ReplicaSetConfig config) {
@@ -82,16 +81,15 @@ record StandbyChecks(SourceWorkload workload, String cluster) {
         .filter(it -> !isPod(it))
         .map(HostPort::toString)
         .reduce((first, second) -> first + "," + second)
-        .map(
-            hosts ->
-                JoinCode.STANDBY.error(
-                    "It has members outside its StatefulSet. Votes spread over Kubernetes clusters and automatic failover between them are not supported",
-                    "All members must belong to one of the two sites. To remove the others:\n  kubectl annotate %s %s=%s --overwrite%s"
-                        .formatted(
-                            workload.address().arguments(),
-                            Annotations.REMOVE_MEMBERS,
-                            hosts,
-                            cluster)));
+        .map(hosts ->
+            JoinCode.STANDBY.error(
+                "It has members outside its StatefulSet. Votes spread over Kubernetes clusters and automatic failover between them are not supported",
+                "All members must belong to one of the two sites. To remove the others:\n  kubectl annotate %s %s=%s --overwrite%s"
+                    .formatted(
+                        workload.address().arguments(),
+                        Annotations.REMOVE_MEMBERS,
+                        hosts,
+                        cluster)));
   }
 
   private boolean isPod(HostPort member) {
@@ -124,16 +122,15 @@ record StandbyChecks(SourceWorkload workload, String cluster) {
         .map(PodObject::new)
         .filter(it -> !it.hasCapability(SidecarContract.STANDBY))
         .findFirst()
-        .map(
-            it ->
-                JoinCode.STANDBY.error(
-                    "The sidecar of its pod %s does not support a standby, or has not started yet"
-                        .formatted(it.name()),
-                    "Upgrade its Setkeeper (docs/operate/upgrade-setkeeper.md):"
-                        + change("--sidecar-image", "keeper.image", image)
-                        + "\n  kubectl rollout status "
-                        + workload.address().arguments()
-                        + cluster));
+        .map(it ->
+            JoinCode.STANDBY.error(
+                "The sidecar of its pod %s does not support a standby, or has not started yet"
+                    .formatted(it.name()),
+                "Upgrade its Setkeeper (docs/operate/upgrade-setkeeper.md):"
+                    + change("--sidecar-image", "keeper.image", image)
+                    + "\n  kubectl rollout status "
+                    + workload.address().arguments()
+                    + cluster));
   }
 
   /** The remaining steps that give the running members routable names. */
@@ -167,18 +164,16 @@ record StandbyChecks(SourceWorkload workload, String cluster) {
   private String change(String option, String key, String value) {
     return ChartValues.release(workload.object())
         .filter(_ -> ChartValues.isOfChart(workload.object()))
-        .map(
-            it ->
-                "\n  helm upgrade %s deploy/chart -n %s --reuse-values --set-literal %s%s"
-                    .formatted(
-                        it,
-                        workload.address().namespace(),
-                        ShellWord.of(key + "=" + value),
-                        cluster.replace(" --context ", " --kube-context ")))
-        .orElseGet(
-            () ->
-                "\n  setkeeper modernize --in-place %1$s %2$s %3$s\n  kubectl apply -f %1$s%4$s"
-                    .formatted(statefulSet().name(), option, ShellWord.of(value), cluster));
+        .map(it ->
+            "\n  helm upgrade %s deploy/chart -n %s --reuse-values --set-literal %s%s"
+                .formatted(
+                    it,
+                    workload.address().namespace(),
+                    ShellWord.of(key + "=" + value),
+                    cluster.replace(" --context ", " --kube-context ")))
+        .orElseGet(() ->
+            "\n  setkeeper modernize --in-place %1$s %2$s %3$s\n  kubectl apply -f %1$s%4$s"
+                .formatted(statefulSet().name(), option, ShellWord.of(value), cluster));
   }
 
   /** A Setkeeper command for the source. */

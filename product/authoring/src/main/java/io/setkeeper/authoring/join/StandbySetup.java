@@ -80,13 +80,12 @@ record StandbySetup(JoinRequest request, JoinSource source, NewSet set) implemen
     if (request.context().isPresent()) {
       new JoinNetwork(set, source.workload(), config)
           .remotePolicy()
-          .ifPresent(
-              it ->
-                  found.add(
-                      JoinCode.NETWORK_POLICY.warning(
-                          "Its NetworkPolicies may block connections to or from another Kubernetes cluster",
-                          "Allow them, and add the policy to its manifests. It opens mongod's ports for any address, so limit it with an ipBlock if you can:\n  echo %s | kubectl apply -f -%s"
-                              .formatted(ShellWord.of(it.toString()), cluster))));
+          .ifPresent(it ->
+              found.add(
+                  JoinCode.NETWORK_POLICY.warning(
+                      "Its NetworkPolicies may block connections to or from another Kubernetes cluster",
+                      "Allow them, and add the policy to its manifests. It opens mongod's ports for any address, so limit it with an ipBlock if you can:\n  echo %s | kubectl apply -f -%s"
+                          .formatted(ShellWord.of(it.toString()), cluster))));
     }
     return found;
   }
@@ -205,9 +204,8 @@ record StandbySetup(JoinRequest request, JoinSource source, NewSet set) implemen
     } else if (certificates instanceof CertificateSource.Issuer(String kind, String name)) {
       notes.add("The %s %s must sign with the active site's CA.".formatted(kind, name));
     }
-    declarations.forEach(
-        (kind, secrets) ->
-            secrets.forEach(it -> copied.add(Json.name(it) + ": a declared " + kind.word())));
+    declarations.forEach((kind, secrets) ->
+        secrets.forEach(it -> copied.add(Json.name(it) + ": a declared " + kind.word())));
     if (!copied.isEmpty()) {
       notes.add(
           "These Secrets were copied from the active site. Make later changes on both sites:\n  "

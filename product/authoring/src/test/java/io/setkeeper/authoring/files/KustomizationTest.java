@@ -64,9 +64,8 @@ class KustomizationTest {
   @Test
   void asADirectoryOrFileOfManifestsItIsRefusedWithTheRightOption() {
     for (Path path : new Path[] {shop, shop.resolve("kustomization.yaml")}) {
-      assertThatThrownBy(
-              () ->
-                  Kustomization.refuse(List.of("-", path.toString()), "Render it with -k "::concat))
+      assertThatThrownBy(() ->
+              Kustomization.refuse(List.of("-", path.toString()), "Render it with -k "::concat))
           .hasMessageContaining("Render it with -k " + shop);
     }
   }

@@ -130,10 +130,9 @@ class StandbyChecksTest {
 
     assertThatThrownBy(source::join)
         .hasMessageContainingAll("Ingress", "31002", "kubectl apply -f - --context prod")
-        .satisfies(
-            it ->
-                source.policies.add(
-                    ExampleSource.yaml(it.toString().replaceFirst("(?s).*echo '(.*?)'.*", "$1"))));
+        .satisfies(it ->
+            source.policies.add(
+                ExampleSource.yaml(it.toString().replaceFirst("(?s).*echo '(.*?)'.*", "$1"))));
 
     assertThat(source.join().join().orElseThrow().sourcePolicies()).isEmpty();
   }

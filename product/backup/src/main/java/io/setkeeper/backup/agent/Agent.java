@@ -207,10 +207,8 @@ public record Agent(BackupSettings settings, Path work) {
         threads.add(start("second", () -> follower.run(role::duty)));
         follower
             .integrityTask()
-            .ifPresent(
-                it ->
-                    threads.add(
-                        start("second-integrity", () -> it.run(follower::hasBackups, mongod))));
+            .ifPresent(it ->
+                threads.add(start("second-integrity", () -> it.run(follower::hasBackups, mongod))));
         threads.add(start("losses", losses::run));
         RetentionWatch retentions =
             new RetentionWatch(
@@ -311,18 +309,17 @@ public record Agent(BackupSettings settings, Path work) {
   private static Thread start(String name, Part part) {
     return Thread.ofVirtual()
         .name(name)
-        .start(
-            () -> {
-              while (!Thread.currentThread().isInterrupted()) {
-                try {
-                  part.run();
-                } catch (InterruptedException ended) {
-                  Thread.currentThread().interrupt();
-                } catch (RuntimeException e) {
-                  LOG.error("Unexpected error, trying again", e);
-                }
-              }
-            });
+        .start(() -> {
+          while (!Thread.currentThread().isInterrupted()) {
+            try {
+              part.run();
+            } catch (InterruptedException ended) {
+              Thread.currentThread().interrupt();
+            } catch (RuntimeException e) {
+              LOG.error("Unexpected error, trying again", e);
+            }
+          }
+        });
   }
 
   /**

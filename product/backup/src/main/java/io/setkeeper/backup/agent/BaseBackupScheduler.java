@@ -111,10 +111,9 @@ final class BaseBackupScheduler {
     } catch (MongoException | BackupFailure e) {
       Interruption.check();
       report(FailureReason.of(e));
-      catalog.hasProgress(
-          it ->
-              it.withStep("")
-                  .withFailure(order.map(at -> new BaseBackupProgress.Failure(at, reported))));
+      catalog.hasProgress(it ->
+          it.withStep("")
+              .withFailure(order.map(at -> new BaseBackupProgress.Failure(at, reported))));
       pausedUntil = clock.instant().plus(retries.afterFailure());
     }
   }
@@ -152,10 +151,9 @@ final class BaseBackupScheduler {
         order
             .map(_ -> "it was requested")
             .or(() -> DueBackup.why(backups, set, schedule, now))
-            .or(
-                () ->
-                    DueBackup.forRestoreTest(backups, set, now)
-                        .filter(_ -> !catalog.isRestoreTestDisabled()))
+            .or(() ->
+                DueBackup.forRestoreTest(backups, set, now)
+                    .filter(_ -> !catalog.isRestoreTestDisabled()))
             .or(() -> Optional.of(UNFINISHED).filter(_ -> retries.isUnfinished()))
             .or(() -> source.features().flatMap(it -> DueBackup.afterUpgrade(backups, set, it)))
             .or(() -> backups.newest(set).flatMap(it -> forRecoveryTime(it, now)));

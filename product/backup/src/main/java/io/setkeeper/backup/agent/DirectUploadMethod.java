@@ -135,11 +135,10 @@ record DirectUploadMethod(Path data, LongSupplier free, Path directory, DiskSpac
   private Uploaded withShortLock(BaseBackupAttempt attempt, FileMirror mirror)
       throws InterruptedException {
     prepare(attempt, mirror);
-    return attempt.withoutCheckpoints(
-        () -> {
-          Moment moment = attempt.whileLocked(it -> copySmallFiles(attempt, mirror, it));
-          return new Uploaded(moment, uploadTables(attempt, mirror, () -> checkHold(mirror)));
-        });
+    return attempt.withoutCheckpoints(() -> {
+      Moment moment = attempt.whileLocked(it -> copySmallFiles(attempt, mirror, it));
+      return new Uploaded(moment, uploadTables(attempt, mirror, () -> checkHold(mirror)));
+    });
   }
 
   private void checkHold(FileMirror mirror) {
@@ -161,22 +160,21 @@ record DirectUploadMethod(Path data, LongSupplier free, Path directory, DiskSpac
     prepare(attempt, mirror);
     List<PendingUpload> tables = new ArrayList<>();
     Moment moment =
-        attempt.whileLocked(
-            isLocked -> {
-              Runnable checkLock =
-                  () -> {
-                    if (!isLocked.getAsBoolean()) {
-                      throw new BackupFailure("mongod is no longer locked");
-                    }
-                  };
-              try {
-                return copySmallFiles(attempt, mirror, isLocked)
-                    && tables.add(uploadTables(attempt, mirror, checkLock));
-              } catch (AbortedException e) {
-                // The end of the lock may be the cause.
-                throw new BackupFailure(String.valueOf(e.getMessage()), e);
-              }
-            });
+        attempt.whileLocked(isLocked -> {
+          Runnable checkLock =
+              () -> {
+                if (!isLocked.getAsBoolean()) {
+                  throw new BackupFailure("mongod is no longer locked");
+                }
+              };
+          try {
+            return copySmallFiles(attempt, mirror, isLocked)
+                && tables.add(uploadTables(attempt, mirror, checkLock));
+          } catch (AbortedException e) {
+            // The end of the lock may be the cause.
+            throw new BackupFailure(String.valueOf(e.getMessage()), e);
+          }
+        });
     return new Uploaded(moment, tables.getFirst());
   }
 

@@ -79,10 +79,9 @@ record FileCopyMethod(Path data, RestoreVerifier verifier, Path directory)
       }
       LOG.warn("Copying again, because mongod wrote a checkpoint or its volume is nearly full");
     }
-    return attempt.whileLocked(
-        it ->
-            mirror.copyChangedFiles(
-                new MirrorProgress(CHANGED, attempt.catalog()::hasStep, files, it)));
+    return attempt.whileLocked(it ->
+        mirror.copyChangedFiles(
+            new MirrorProgress(CHANGED, attempt.catalog()::hasStep, files, it)));
   }
 
   /** Copies the large tables after the lock. Empty if the lock's checkpoint has not lasted. */
@@ -93,11 +92,10 @@ record FileCopyMethod(Path data, RestoreVerifier verifier, Path directory)
     long reserve = CheckpointHold.reserve(data.toFile().getTotalSpace());
     BooleanSupplier mayHold =
         () -> !Thread.currentThread().isInterrupted() && data.toFile().getUsableSpace() > reserve;
-    return attempt.withoutCheckpoints(
-        () -> {
-          var moment = attempt.whileLocked(it -> mirror.copySmallFiles(progress.apply(it)));
-          boolean isComplete = mirror.copyLargeTables(progress.apply(mayHold));
-          return isComplete ? Optional.of(moment) : Optional.empty();
-        });
+    return attempt.withoutCheckpoints(() -> {
+      var moment = attempt.whileLocked(it -> mirror.copySmallFiles(progress.apply(it)));
+      boolean isComplete = mirror.copyLargeTables(progress.apply(mayHold));
+      return isComplete ? Optional.of(moment) : Optional.empty();
+    });
   }
 }

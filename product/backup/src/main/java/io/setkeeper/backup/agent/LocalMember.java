@@ -135,10 +135,9 @@ final class LocalMember implements BaseBackupSource {
   /** The manifests may have any option: not every container comes from {@code modernize}. */
   private void checkOptions() {
     StorageOptions.obstacle(StorageOptions.of(mongod))
-        .ifPresent(
-            why -> {
-              throw new BackupFailure("this set can't be backed up: " + why);
-            });
+        .ifPresent(why -> {
+          throw new BackupFailure("this set can't be backed up: " + why);
+        });
   }
 
   /** Without a stable checkpoint, mongod would apply no oplog to the base backup (measured). */

@@ -84,13 +84,11 @@ final class LockWatch {
     }
     return budget
         .filter(OplogBudget::isSpent)
-        .map(
-            spent ->
-                ("half of the primary's oplog of %d MB was written during %d s of the lock, and the"
-                        + " member must be able to catch up. Give the members a larger oplog, or"
-                        + " use snapshots (docs/concepts/backups.md#the-lock)")
-                    .formatted(
-                        spent.capacity() / MEGABYTE, Duration.between(from, now).toSeconds()));
+        .map(spent ->
+            ("half of the primary's oplog of %d MB was written during %d s of the lock, and the"
+                    + " member must be able to catch up. Give the members a larger oplog, or"
+                    + " use snapshots (docs/concepts/backups.md#the-lock)")
+                .formatted(spent.capacity() / MEGABYTE, Duration.between(from, now).toSeconds()));
   }
 
   /**

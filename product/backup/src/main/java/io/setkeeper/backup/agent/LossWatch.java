@@ -143,11 +143,10 @@ final class LossWatch {
     Backups all = catalog.withoutDiscardable(catalog.backups());
     List<Object> outline = List.of(all.copies(), all.windows().size(), catalog.loss());
     if (!outline.equals(stored) && reload.isEmpty()) {
-      attempt(
-          () -> {
-            storeCheckpoint();
-            stored = outline;
-          });
+      attempt(() -> {
+        storeCheckpoint();
+        stored = outline;
+      });
     }
   }
 

@@ -230,12 +230,11 @@ final class ManifestArchiver {
         String statefulSet, String related, Map<String, String> environment, BsonDocument options) {
       BsonDocument variables = new BsonDocument();
       new TreeMap<>(environment)
-          .forEach(
-              (name, value) -> {
-                if (KEPT.matcher(name).matches()) {
-                  variables.put(name, new BsonString(value));
-                }
-              });
+          .forEach((name, value) -> {
+            if (KEPT.matcher(name).matches()) {
+              variables.put(name, new BsonString(value));
+            }
+          });
       return "{\"statefulSet\": %s,\n\"variables\": %s,\n\"mongodOptions\": %s,\n\"related\": %s,\n\"tls\": %s}\n"
           .formatted(
               statefulSet.strip(),

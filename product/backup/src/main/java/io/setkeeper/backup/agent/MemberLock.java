@@ -66,9 +66,8 @@ final class MemberLock implements AutoCloseable {
     this.client =
         DirectClient.open(mongod, access.onLoopback(), BackupLock.HOLDER, Agent.CLIENT_TIMEOUT);
     this.lock =
-        new BackupLock(
-            (database, command) ->
-                client.getDatabase(database).runCommand(command, BsonDocument.class));
+        new BackupLock((database, command) ->
+            client.getDatabase(database).runCommand(command, BsonDocument.class));
     boolean taken = false;
     try {
       lock.take(isPrimary);

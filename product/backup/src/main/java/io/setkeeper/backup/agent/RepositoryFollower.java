@@ -53,10 +53,8 @@ final class RepositoryFollower {
     this.second =
         new RepositoryVariables(settings.environment())
             .second()
-            .map(
-                _ ->
-                    new SecondRepository(
-                        settings, work, this::isTakingBackup, InstantSource.system()));
+            .map(_ ->
+                new SecondRepository(settings, work, this::isTakingBackup, InstantSource.system()));
   }
 
   /**
@@ -108,23 +106,21 @@ final class RepositoryFollower {
     if (!repository.round(source.get(), this::report)) {
       var _ =
           Poll.of(PAUSE, EVERY)
-              .until(
-                  () ->
-                      !catalog.backups().equals(known)
-                          || !duty.get().equals(set)
-                          || (wasTakingBackup && !isTakingBackup()));
+              .until(() ->
+                  !catalog.backups().equals(known)
+                      || !duty.get().equals(set)
+                      || (wasTakingBackup && !isTakingBackup()));
     }
   }
 
   /** The integrity check of the second repository. The next round reports its damage. */
   Optional<IntegrityTask> integrityTask() {
-    return second.map(
-        it ->
-            new IntegrityTask(
-                it.repository(),
-                catalog,
-                BackupCatalog.Maintenance.SECOND_INTEGRITY,
-                state -> damage = state.damage()));
+    return second.map(it ->
+        new IntegrityTask(
+            it.repository(),
+            catalog,
+            BackupCatalog.Maintenance.SECOND_INTEGRITY,
+            state -> damage = state.damage()));
   }
 
   Optional<RetentionGuard> guard() {
@@ -149,14 +145,13 @@ final class RepositoryFollower {
     Thread last =
         Thread.ofVirtual()
             .name("second")
-            .start(
-                () -> {
-                  try {
-                    var _ = second.orElseThrow().round(source.orElseThrow(), this::report);
-                  } catch (InterruptedException late) {
-                    LOG.warn("The second repository may lack the last writes");
-                  }
-                });
+            .start(() -> {
+              try {
+                var _ = second.orElseThrow().round(source.orElseThrow(), this::report);
+              } catch (InterruptedException late) {
+                LOG.warn("The second repository may lack the last writes");
+              }
+            });
     var _ = last.join(AT_SHUTDOWN);
     last.interrupt();
     last.join();
@@ -181,13 +176,12 @@ final class RepositoryFollower {
   private void report(SecondReport copied) {
     SecondReport state =
         damage
-            .map(
-                it ->
-                    new SecondReport(
-                        copied.address(),
-                        copied.windows(),
-                        copied.pending(),
-                        "it is damaged: " + it.text()))
+            .map(it ->
+                new SecondReport(
+                    copied.address(),
+                    copied.windows(),
+                    copied.pending(),
+                    "it is damaged: " + it.text()))
             .orElse(copied);
     if (!state.fault().isEmpty() && !state.fault().equals(logged)) {
       LOG.warn("The second repository has a problem: {}", state.fault());

@@ -47,11 +47,8 @@ final class RetentionGuard {
     Optional<RetentionRecords.Saved> last = records.last(set);
     Retention kept =
         last.map(it -> it.kept().union(wanted))
-            .orElseGet(
-                () ->
-                    backups.outlasts(set, wanted, ZoneId.systemDefault())
-                        ? Retention.LONGEST
-                        : wanted);
+            .orElseGet(() ->
+                backups.outlasts(set, wanted, ZoneId.systemDefault()) ? Retention.LONGEST : wanted);
     boolean isSaved = last.isPresent() && last.get().kept().equals(kept);
     state = Optional.of(new State(set, isSaved ? last.get() : records.save(set, last, kept)));
     held()
@@ -76,13 +73,12 @@ final class RetentionGuard {
     return state
         .map(State::saved)
         .filter(it -> !wanted.covers(it.kept()))
-        .map(
-            it ->
-                new HeldRetention(
-                    wanted.toString(),
-                    it.kept().equals(Retention.LONGEST) ? "" : it.kept().toString(),
-                    "retention:%.8s:%s".formatted(it.id(), wanted),
-                    isOfSecond));
+        .map(it ->
+            new HeldRetention(
+                wanted.toString(),
+                it.kept().equals(Retention.LONGEST) ? "" : it.kept().toString(),
+                "retention:%.8s:%s".formatted(it.id(), wanted),
+                isOfSecond));
   }
 
   /** Saves the setting if the annotation, a list with spaces, acknowledges it. */

@@ -54,11 +54,10 @@ final class Role implements Duty {
               .flatMap(in -> in.config().replicaSetId());
     }
     String now =
-        seen.map(
-                in ->
-                    source(in)
-                        .map(this::named)
-                        .orElseGet(() -> "No member can take backups: " + obstacle()))
+        seen.map(in ->
+                source(in)
+                    .map(this::named)
+                    .orElseGet(() -> "No member can take backups: " + obstacle()))
             .orElse("Waiting for this pod's mongod to be a member of a replica set");
     if (!now.equals(reported)) {
       reported = now;
@@ -145,12 +144,11 @@ final class Role implements Duty {
   /** The other members that are primary or secondary, beginning with the one that lags least. */
   List<HostPort> others() {
     return seen.stream()
-        .flatMap(
-            in ->
-                in.peers().stream()
-                    .filter(peer -> peer.id() != in.selfId() && isReadable(peer))
-                    .sorted(Comparator.comparing(PeerView::applied).reversed())
-                    .flatMap(peer -> in.config().member(peer.id()).stream()))
+        .flatMap(in ->
+            in.peers().stream()
+                .filter(peer -> peer.id() != in.selfId() && isReadable(peer))
+                .sorted(Comparator.comparing(PeerView::applied).reversed())
+                .flatMap(peer -> in.config().member(peer.id()).stream()))
         .map(Member::host)
         .toList();
   }

@@ -243,12 +243,11 @@ final class SecondRepository {
   private List<List<String>> batches(CopyPlan.Side from, List<String> heldBack) {
     List<String> due = new ArrayList<>(missing);
     due.removeAll(heldBack);
-    failures.forEach(
-        (id, it) -> {
-          if (it.at().plus(it.pause()).isAfter(clock.instant())) {
-            due.remove(id);
-          }
-        });
+    failures.forEach((id, it) -> {
+      if (it.at().plus(it.pause()).isAfter(clock.instant())) {
+        due.remove(id);
+      }
+    });
     if (isTakingBackup.getAsBoolean()) {
       // The restore test may still discard the newest one.
       from.of(first.of()).backups().copies().reversed().stream()

@@ -215,9 +215,8 @@ final class SnapshotMethod implements BaseBackupMethod {
                   .toList());
       own(saved).stream().filter(it -> !own(known).contains(it)).forEach(attempt::saved);
       saved.restoreTests().stream()
-          .filter(
-              restoreTest ->
-                  known.restoreTests().stream().noneMatch(it -> it.id().equals(restoreTest.id())))
+          .filter(restoreTest ->
+              known.restoreTests().stream().noneMatch(it -> it.id().equals(restoreTest.id())))
           .forEach(attempt.catalog()::add);
     }
 

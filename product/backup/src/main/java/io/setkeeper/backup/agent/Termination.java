@@ -123,14 +123,12 @@ record Termination(BackupSettings settings, MongoClient mongod, Repository repos
     Map<HostPort, String> others = new HashMap<>();
     shutdown
         .pods()
-        .forEach(
-            (pod, address) -> {
-              if (!pod.equals(settings.pod())) {
-                others.put(
-                    new HostPort(address, settings.mongod().port()),
-                    hostname(ownName(member), pod));
-              }
-            });
+        .forEach((pod, address) -> {
+          if (!pod.equals(settings.pod())) {
+            others.put(
+                new HostPort(address, settings.mongod().port()), hostname(ownName(member), pod));
+          }
+        });
     return others;
   }
 

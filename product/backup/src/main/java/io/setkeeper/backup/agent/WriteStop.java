@@ -103,9 +103,8 @@ final class WriteStop {
     Map<HostPort, Mongod.InSet> members = new ConcurrentHashMap<>();
     try (ExecutorService each = Executors.newVirtualThreadPerTaskExecutor()) {
       Stream.concat(Stream.of(own), others.stream())
-          .forEach(
-              address ->
-                  each.execute(() -> ask(address).ifPresent(it -> members.put(address, it))));
+          .forEach(address ->
+              each.execute(() -> ask(address).ifPresent(it -> members.put(address, it))));
     }
     return members;
   }

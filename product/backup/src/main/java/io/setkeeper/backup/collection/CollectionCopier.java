@@ -76,10 +76,9 @@ record CollectionCopier(
     return source
         .gridFsPartner()
         .filter(it -> !selection.selects(it.collection()))
-        .map(
-            it ->
-                "%s has only a part of each GridFS file. The files are complete once %s is restored to the same time"
-                    .formatted(source.name(), it));
+        .map(it ->
+            "%s has only a part of each GridFS file. The files are complete once %s is restored to the same time"
+                .formatted(source.name(), it));
   }
 
   private List<CollectionInfo> select() {
@@ -255,12 +254,11 @@ record CollectionCopier(
     List<String> fields = List.copyOf(key.keySet());
     List<BsonDocument> indexes =
         source.indexes().stream()
-            .filter(
-                it ->
-                    it.getDocument("key").keySet().stream()
-                        .limit(fields.size())
-                        .toList()
-                        .equals(fields))
+            .filter(it ->
+                it.getDocument("key").keySet().stream()
+                    .limit(fields.size())
+                    .toList()
+                    .equals(fields))
             .map(BsonDocument::clone)
             .toList();
     indexes.forEach(it -> it.replace(CollectionInfo.TTL, CollectionInfo.LONGEST_TTL));
@@ -335,17 +333,16 @@ record CollectionCopier(
     }
     counts
         .rejected()
-        .forEach(
-            (index, count) ->
-                lines.add(
-                    "Warning: %s of %s rejected %s. %s"
-                        .formatted(
-                            index.isEmpty() ? "a unique index" : "the unique index " + index,
-                            target,
-                            Plural.of(count, "document"),
-                            index.equals(DocumentCopy.ID_INDEX)
-                                ? "Documents with the same _id were on different shards. Distribute the collection as it was, with sh.splitAt() and sh.moveChunk(), then restore it again with --missing"
-                                : compare)));
+        .forEach((index, count) ->
+            lines.add(
+                "Warning: %s of %s rejected %s. %s"
+                    .formatted(
+                        index.isEmpty() ? "a unique index" : "the unique index " + index,
+                        target,
+                        Plural.of(count, "document"),
+                        index.equals(DocumentCopy.ID_INDEX)
+                            ? "Documents with the same _id were on different shards. Distribute the collection as it was, with sh.splitAt() and sh.moveChunk(), then restore it again with --missing"
+                            : compare)));
     return lines;
   }
 

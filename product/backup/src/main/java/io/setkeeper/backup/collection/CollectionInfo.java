@@ -92,25 +92,22 @@ record CollectionInfo(
   Optional<String> obstacle(
       CollectionName target, Optional<CollectionInfo> live, boolean onlyMissing) {
     return unsupported()
-        .or(
-            () ->
-                live.isPresent() ? live.get().obstacleAsTarget(this, onlyMissing) : zones(target));
+        .or(() ->
+            live.isPresent() ? live.get().obstacleAsTarget(this, onlyMissing) : zones(target));
   }
 
   private Optional<String> unsupported() {
     return when(
             options().containsKey("timeseries"),
             "is a time series collection, which MongoDB can't rename. Copy it with mongodump and setkeeper at")
-        .or(
-            () ->
-                when(
-                    options().containsKey("encryptedFields"),
-                    "uses Queryable Encryption, so only a client with its keys can write it. Read it with setkeeper at"))
-        .or(
-            () ->
-                when(
-                    name.isInternal(),
-                    "is a system collection. Copy it with mongodump and setkeeper at"));
+        .or(() ->
+            when(
+                options().containsKey("encryptedFields"),
+                "uses Queryable Encryption, so only a client with its keys can write it. Read it with setkeeper at"))
+        .or(() ->
+            when(
+                name.isInternal(),
+                "is a system collection. Copy it with mongodump and setkeeper at"));
   }
 
   /** A new collection has no zones, so its documents could be stored in the wrong region. */
@@ -122,30 +119,23 @@ record CollectionInfo(
 
   private Optional<String> obstacleAsTarget(CollectionInfo source, boolean onlyMissing) {
     return obstacleAsTarget(onlyMissing)
-        .or(
-            () ->
-                when(
-                    isView() != source.isView(),
-                    (isView() ? "is a view now" : "is no longer a view") + USE_AS));
+        .or(() ->
+            when(
+                isView() != source.isView(),
+                (isView() ? "is a view now" : "is no longer a view") + USE_AS));
   }
 
   /** Why nothing can be restored into this live collection, whatever the backup has. */
   Optional<String> obstacleAsTarget(boolean onlyMissing) {
     return unsupported()
-        .map(
-            it ->
-                name.isInternal()
-                    ? it
-                    : it
-                        + ". If the backup has an ordinary collection, choose another name with --as")
-        .or(
-            () ->
-                when(
-                    !onlyMissing,
-                    "already exists. Use --missing, or choose another name with --as"))
-        .or(
-            () ->
-                when(isCapped(), "is capped, so old documents would displace newer ones" + USE_AS));
+        .map(it ->
+            name.isInternal()
+                ? it
+                : it + ". If the backup has an ordinary collection, choose another name with --as")
+        .or(() ->
+            when(!onlyMissing, "already exists. Use --missing, or choose another name with --as"))
+        .or(() ->
+            when(isCapped(), "is capped, so old documents would displace newer ones" + USE_AS));
   }
 
   /**
@@ -222,12 +212,11 @@ record CollectionInfo(
     BsonArray key = new BsonArray();
     index
         .getDocument("key")
-        .forEach(
-            (field, kind) ->
-                key.add(
-                    new BsonDocument(
-                        field,
-                        kind.isNumber() ? new BsonDouble(kind.asNumber().doubleValue()) : kind)));
+        .forEach((field, kind) ->
+            key.add(
+                new BsonDocument(
+                    field,
+                    kind.isNumber() ? new BsonDouble(kind.asNumber().doubleValue()) : kind)));
     return definition.append("key", key);
   }
 }

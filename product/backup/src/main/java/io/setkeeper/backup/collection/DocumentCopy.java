@@ -122,11 +122,10 @@ final class DocumentCopy {
     }
     AtomicInteger attempts = new AtomicInteger();
     List<BsonDocument> duplicates =
-        live.retry(
-            _ -> {
-              attempts.incrementAndGet();
-              return insert(absent);
-            });
+        live.retry(_ -> {
+          attempts.incrementAndGet();
+          return insert(absent);
+        });
     inserted += absent.size() - duplicates.size();
     for (BsonDocument error : duplicates) {
       String index =
@@ -163,14 +162,13 @@ final class DocumentCopy {
     doubtful.keySet().removeIf(it -> current.containsKey(it) || !byId.containsKey(it.id()));
     Set<DocumentKey> past = compare(source, doubtful).keySet();
     List<RawBsonDocument> absent = new ArrayList<>();
-    wanted.forEach(
-        (key, document) -> {
-          if (key.isMissing(byId.getOrDefault(key.id(), List.of()), past)) {
-            absent.add(document);
-          } else if (!current.getOrDefault(key, false)) {
-            differing++;
-          }
-        });
+    wanted.forEach((key, document) -> {
+      if (key.isMissing(byId.getOrDefault(key.id(), List.of()), past)) {
+        absent.add(document);
+      } else if (!current.getOrDefault(key, false)) {
+        differing++;
+      }
+    });
     return absent;
   }
 
@@ -191,15 +189,13 @@ final class DocumentCopy {
       collection
           .find(Filters.in("_id", wanted.values().stream().map(it -> it.get("_id")).toList()))
           .batchSize(2 * BATCH_DOCUMENTS)
-          .forEach(
-              it -> {
-                DocumentKey key = key(it);
-                RawBsonDocument other = wanted.get(key);
-                found.put(
-                    key,
-                    other != null
-                        && other.getByteBuffer().asNIO().equals(it.getByteBuffer().asNIO()));
-              });
+          .forEach(it -> {
+            DocumentKey key = key(it);
+            RawBsonDocument other = wanted.get(key);
+            found.put(
+                key,
+                other != null && other.getByteBuffer().asNIO().equals(it.getByteBuffer().asNIO()));
+          });
     }
     return found;
   }

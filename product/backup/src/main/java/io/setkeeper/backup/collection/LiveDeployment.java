@@ -93,17 +93,16 @@ final class LiveDeployment {
   void write(String database, BsonDocument command, Set<Integer> ignored)
       throws InterruptedException {
     var _ =
-        retry(
-            _ -> {
-              try {
-                return send(database, command.clone().append("writeConcern", majority()));
-              } catch (MongoCommandException e) {
-                if (!ignored.contains(e.getCode())) {
-                  throw explained(command.getFirstKey(), e);
-                }
-                return acknowledged(e.getResponse());
-              }
-            });
+        retry(_ -> {
+          try {
+            return send(database, command.clone().append("writeConcern", majority()));
+          } catch (MongoCommandException e) {
+            if (!ignored.contains(e.getCode())) {
+              throw explained(command.getFirstKey(), e);
+            }
+            return acknowledged(e.getResponse());
+          }
+        });
   }
 
   /** Of the commands that define a collection, only an index build can quote a document. */
@@ -197,15 +196,13 @@ final class LiveDeployment {
         .values()
         .stream()
         .map(set -> set.asDocument().getArray("hosts", new BsonArray()))
-        .mapToLong(
-            hosts ->
-                hosts.stream()
-                    .map(BsonValue::asDocument)
-                    .filter(
-                        it ->
-                            BsonBoolean.TRUE.equals(it.get("ismaster"))
-                                || BsonBoolean.TRUE.equals(it.get("secondary")))
-                    .count())
+        .mapToLong(hosts ->
+            hosts.stream()
+                .map(BsonValue::asDocument)
+                .filter(it ->
+                    BsonBoolean.TRUE.equals(it.get("ismaster"))
+                        || BsonBoolean.TRUE.equals(it.get("secondary")))
+                .count())
         .filter(members -> members > 0)
         .min()
         .orElse(1);

@@ -35,10 +35,8 @@ record TargetCheck(
         live.retry(it -> it.names(database)).stream().filter(selection::mayWrite).toList();
     List<String> obstacles = new ArrayList<>();
     BsonDocument status =
-        live.retry(
-            _ ->
-                live.send(
-                    "admin", BsonDocument.parse("{connectionStatus: 1, showPrivileges: true}")));
+        live.retry(_ ->
+            live.send("admin", BsonDocument.parse("{connectionStatus: 1, showPrivileges: true}")));
     List<String> denied =
         deniedActions(status.getDocument("authInfo"), database, targets.isEmpty());
     if (!denied.isEmpty()) {
@@ -86,10 +84,9 @@ record TargetCheck(
       if (selection.selects(name) && !existingTargets.contains(target.collection())) {
         live.find(source)
             .flatMap(it -> it.obstacle(target, Optional.empty(), selection.onlyMissing()))
-            .map(
-                it ->
-                    "Warning: the restore will stop if this also applies to the target time: "
-                        + orExclude(it, selection, source))
+            .map(it ->
+                "Warning: the restore will stop if this also applies to the target time: "
+                    + orExclude(it, selection, source))
             .ifPresent(out);
       }
     }
@@ -113,10 +110,8 @@ record TargetCheck(
       BsonDocument resource = privilege.asDocument().getDocument("resource");
       BsonArray actions = privilege.asDocument().getArray("actions");
       if (List.of("", database).contains(resource.getString("db", new BsonString("")).getValue())) {
-        denied.removeIf(
-            it ->
-                actions.contains(new BsonString(it))
-                    || actions.contains(new BsonString("anyAction")));
+        denied.removeIf(it ->
+            actions.contains(new BsonString(it)) || actions.contains(new BsonString("anyAction")));
       }
     }
     return List.copyOf(denied);

@@ -135,12 +135,10 @@ public final class LogServer {
     String password = password();
     return LogProtocol.query(request, password)
         .<Job>map(query -> () -> OplogScan.runOnBoth(repository, recent, query, answer))
-        .or(
-            () ->
-                KeyRequest.parse(request, password)
-                    .<Job>map(
-                        key ->
-                            () -> key.run(new RepositoryVariables(settings.environment()), cache)));
+        .or(() ->
+            KeyRequest.parse(request, password)
+                .<Job>map(
+                    key -> () -> key.run(new RepositoryVariables(settings.environment()), cache)));
   }
 
   /** It has a platform thread, because it would keep the virtual threads of the backups waiting. */

@@ -59,10 +59,9 @@ public record ClusterRewrite(ClusterAddresses to, boolean isFrozen, Consumer<Str
     ClusterMetadata metadata = new ClusterMetadata(primary.client(), ReadConcern.LOCAL);
     metadata
         .changeInFiles()
-        .ifPresent(
-            what -> {
-              throw unsafe(what);
-            });
+        .ifPresent(what -> {
+          throw unsafe(what);
+        });
     String set =
         primary.run("admin", BsonDocument.parse("{hello: 1}")).getString("setName").getValue();
     MongoCollection<BsonDocument> versions = collection(primary, "admin", "system.version");

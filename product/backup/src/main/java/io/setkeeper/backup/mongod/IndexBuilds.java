@@ -57,11 +57,10 @@ public final class IndexBuilds {
     mongod.run(collection.database(), list).getDocument("cursor").getArray("firstBatch").stream()
         .map(BsonValue::asDocument)
         .filter(index -> index.containsKey(BUILD))
-        .forEach(
-            index ->
-                builds
-                    .computeIfAbsent(index.getBinary(BUILD), _ -> new BsonArray())
-                    .add(index.getDocument("spec").getString("name")));
+        .forEach(index ->
+            builds
+                .computeIfAbsent(index.getBinary(BUILD), _ -> new BsonArray())
+                .add(index.getDocument("spec").getString("name")));
     return List.copyOf(builds.values());
   }
 

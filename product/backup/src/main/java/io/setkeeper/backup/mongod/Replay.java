@@ -107,11 +107,10 @@ record Replay(
     BooleanSupplier hasRole = role == Role.PRIMARY ? member::isPrimary : member::isSecondary;
     boolean succeeded = false;
     try {
-      member.await(
-          () -> {
-            of.supervision().tellSometimes(() -> member.log().progress(entries));
-            return member.log().needsCache() || hasRole.getAsBoolean();
-          });
+      member.await(() -> {
+        of.supervision().tellSometimes(() -> member.log().progress(entries));
+        return member.log().needsCache() || hasRole.getAsBoolean();
+      });
       if (!hasRole.getAsBoolean()) {
         return Optional.empty();
       }

@@ -170,10 +170,9 @@ public record Restoration(
   }
 
   private void tellFetched(RawBsonDocument entry, long number) {
-    supervision.tellSometimes(
-        () ->
-            "Fetched %d entries of the oplog, up to %s"
-                .formatted(number, Entries.position(entry).words()));
+    supervision.tellSometimes(() ->
+        "Fetched %d entries of the oplog, up to %s"
+            .formatted(number, Entries.position(entry).words()));
   }
 
   /**

@@ -34,10 +34,9 @@ final class DeferredBuilds {
     BsonValue name = index.isDocument() ? index.asDocument().get("name") : index;
     boolean isOne = name instanceof BsonString text && !text.getValue().equals("*");
     ends.values()
-        .removeIf(
-            end ->
-                end.getBinary("ui").equals(entry.get("ui"))
-                    && indexes(end).anyMatch(it -> !isOne || it.getString("name").equals(name)));
+        .removeIf(end ->
+            end.getBinary("ui").equals(entry.get("ui"))
+                && indexes(end).anyMatch(it -> !isOne || it.getString("name").equals(name)));
   }
 
   boolean contains(BsonValue build) {

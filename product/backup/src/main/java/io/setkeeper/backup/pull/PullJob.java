@@ -164,20 +164,17 @@ public record PullJob(
     PullState state = isolated.state();
     state
         .suspicion()
-        .map(
-            it ->
-                "The source has changed suspiciously, as first seen %s: %s. If that was intended, run the pull once with --acknowledge"
-                    .formatted(text.words(it.seen()), it.what()))
+        .map(it ->
+            "The source has changed suspiciously, as first seen %s: %s. If that was intended, run the pull once with --acknowledge"
+                .formatted(text.words(it.seen()), it.what()))
         .ifPresent(problems::add);
     for (StoredSet stored : isolated.backups().side().sets()) {
       stored
           .current()
           .lastRestoreTest()
           .filter(it -> !it.fault().isEmpty() && !it.ended().isBefore(state.acknowledged().at()))
-          .ifPresent(
-              it ->
-                  problems.add(
-                      "The restore test of %s FAILED: %s".formatted(stored.of(), it.fault())));
+          .ifPresent(it ->
+              problems.add("The restore test of %s FAILED: %s".formatted(stored.of(), it.fault())));
     }
     if (!damage.isEmpty()) {
       problems.add("The isolated repository is damaged: " + damage);
@@ -199,12 +196,10 @@ public record PullJob(
                 .map(
                     it -> "the isolated repository can restore any point in time " + text.words(it))
                 .orElse("nothing can be restored yet"),
-            test.map(
-                    it ->
-                        "Last restore test: %s, %s"
-                            .formatted(
-                                text.words(it.ended()),
-                                it.fault().isEmpty() ? "identical" : "FAILED"))
+            test.map(it ->
+                    "Last restore test: %s, %s"
+                        .formatted(
+                            text.words(it.ended()), it.fault().isEmpty() ? "identical" : "FAILED"))
                 .orElse(untested));
   }
 }

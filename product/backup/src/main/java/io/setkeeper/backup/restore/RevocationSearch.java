@@ -53,10 +53,9 @@ record RevocationSearch(BackupSettings settings, Limit target, Path work, Consum
     Revocations found = new Revocations(set, running);
     Supervision progress = Supervision.telling(out);
     for (OplogSegment segment : later) {
-      progress.tellSometimes(
-          () ->
-              "Searching the later oplog for revoked users: segment %d of %d"
-                  .formatted(later.indexOf(segment) + 1, later.size()));
+      progress.tellSometimes(() ->
+          "Searching the later oplog for revoked users: segment %d of %d"
+              .formatted(later.indexOf(segment) + 1, later.size()));
       read(sources, segment).forEach(it -> found.add(segment.set(), it));
     }
     return found;

@@ -56,11 +56,10 @@ public record SpaceWatch(
   /** The same. It also runs a step with each check, and at the end. */
   public void during(Work work, Runnable step) throws InterruptedException {
     FutureTask<Boolean> task =
-        new FutureTask<>(
-            () -> {
-              work.run();
-              return true;
-            });
+        new FutureTask<>(() -> {
+          work.run();
+          return true;
+        });
     Thread thread = Thread.ofVirtual().name(Thread.currentThread().getName()).start(task);
     try {
       while (!thread.join(PAUSE)) {

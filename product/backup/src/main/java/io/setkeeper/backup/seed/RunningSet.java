@@ -141,9 +141,8 @@ final class RunningSet implements AutoCloseable {
 
     /** The requests to a sidecar of this StatefulSet. */
     SeedRequests requests() {
-      return new SeedRequests(
-          (database, command) ->
-              client(sibling).getDatabase(database).runCommand(command, BsonDocument.class));
+      return new SeedRequests((database, command) ->
+          client(sibling).getDatabase(database).runCommand(command, BsonDocument.class));
     }
 
     /** Makes or repeats this pod's request, and returns the latest answer. */

@@ -164,11 +164,10 @@ public record SeedJob(BackupSettings settings, Path work, Consumer<String> out) 
                 settings.value("KUBERNETES_CLUSTER_DOMAIN", "cluster.local"));
     return IntStream.rangeClosed(Math.max(0, own - MOST_MEMBERS), own + MOST_VOTERS)
         .filter(it -> it != own)
-        .mapToObj(
-            it ->
-                new HostPort(
-                    "%s-%d.%s".formatted(settings.pod().substring(0, dash), it, domain),
-                    settings.mongod().port()))
+        .mapToObj(it ->
+            new HostPort(
+                "%s-%d.%s".formatted(settings.pod().substring(0, dash), it, domain),
+                settings.mongod().port()))
         .toList();
   }
 }

@@ -107,12 +107,10 @@ class ArchiveOutageIT {
         s3.setAvailable(true);
         var _ = save.get();
         SOON.pollInSameThread()
-            .until(
-                () -> {
-                  var _ = archive.feed().isSaved() || archive.save();
-                  return catalog.backups().reach(new BaseBackup("", SET, first)).compareTo(last)
-                      >= 0;
-                });
+            .until(() -> {
+              var _ = archive.feed().isSaved() || archive.save();
+              return catalog.backups().reach(new BaseBackup("", SET, first)).compareTo(last) >= 0;
+            });
         assertThat(said).isEmpty();
         assertThat(orders(repository, first, last))
             .isEqualTo(IntStream.range(1, 121).boxed().toList());

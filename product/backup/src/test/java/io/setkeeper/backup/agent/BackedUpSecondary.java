@@ -138,12 +138,9 @@ final class BackedUpSecondary implements AutoCloseable {
     Awaitility.await()
         .atMost(PATIENCE)
         .ignoreExceptionsInstanceOf(MongoException.class)
-        .until(
-            () ->
-                role.mayBeLocked()
-                    && OplogTail.newest(secondary)
-                        .filter(it -> it.compareTo(last) >= 0)
-                        .isPresent());
+        .until(() ->
+            role.mayBeLocked()
+                && OplogTail.newest(secondary).filter(it -> it.compareTo(last) >= 0).isPresent());
   }
 
   /** Begins an attempt, which reports to a catalog. */

@@ -149,13 +149,12 @@ class DirectUploadIT {
             Disturbance.INDEX_BUILD,
             Disturbance.DROP);
     return IntStream.range(0, 4)
-        .mapToObj(
-            _ ->
-                switch (random.nextInt(16)) {
-                  case 0 -> Disturbance.CHECKPOINT;
-                  case 1 -> Disturbance.KILL;
-                  default -> common.get(random.nextInt(common.size()));
-                })
+        .mapToObj(_ ->
+            switch (random.nextInt(16)) {
+              case 0 -> Disturbance.CHECKPOINT;
+              case 1 -> Disturbance.KILL;
+              default -> common.get(random.nextInt(common.size()));
+            })
         .toList();
   }
 

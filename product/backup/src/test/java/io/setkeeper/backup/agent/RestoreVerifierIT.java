@@ -427,10 +427,10 @@ class RestoreVerifierIT {
     Files.writeString(
         mongod,
         """
-     #!/bin/sh
-     case "$*" in *startupRecoveryForRestore*) touch "$0.failed"; exit 14;; esac
-     exec '%s' "$@"
-     """
+        #!/bin/sh
+        case "$*" in *startupRecoveryForRestore*) touch "$0.failed"; exit 14;; esac
+        exec '%s' "$@"
+        """
             .formatted(Need.MONGOD.program()));
     assertThat(mongod.toFile().setExecutable(true)).isTrue();
     Path files = directory.resolve("second");

@@ -165,10 +165,9 @@ class SecondRepositoryIT {
 
     add.run(former, directory);
     add.run(former, directory);
-    assertThatThrownBy(
-            () ->
-                new KeyRequest(KeyRequest.Action.REMOVE, false, "one", List.of("other/mongo"))
-                    .run(next, directory))
+    assertThatThrownBy(() ->
+            new KeyRequest(KeyRequest.Action.REMOVE, false, "one", List.of("other/mongo"))
+                .run(next, directory))
         .hasMessage(KeyRequest.SHARED + OF);
     assertThat(directory.resolve("a/keys").toFile().list()).hasSize(2);
     remove.run(next, directory);

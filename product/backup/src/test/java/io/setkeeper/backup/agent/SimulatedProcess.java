@@ -81,12 +81,11 @@ final class SimulatedProcess implements Duty, BaseBackupSource {
     repeat(this::observe);
     repeat(() -> time.sleep(archiver.step()));
     repeat(scheduler::step);
-    repeat(
-        () -> {
-          enterWatch();
-          losses.step();
-          isWatching = false;
-        });
+    repeat(() -> {
+      enterWatch();
+      losses.step();
+      isWatching = false;
+    });
   }
 
   /** Idle steps are rarer than in production, where they would take most of a run's time. */

@@ -66,11 +66,10 @@ class SnapshotMethodTest {
     SnapshotMethod copy = new SnapshotMethod(Optional.of("class"), sidecar(SnapshotAnswer.DONE));
     Thread sweep =
         Thread.startVirtualThread(
-            new FutureTask<>(
-                () -> {
-                  copy.sweep();
-                  return "";
-                }));
+            new FutureTask<>(() -> {
+              copy.sweep();
+              return "";
+            }));
     try {
       await().until(() -> asked.equals(List.of(Step.REMOVE)));
     } finally {

@@ -56,20 +56,19 @@ final class VirtualTime implements InstantSource {
   void start(BooleanSupplier isAlive, Work work) {
     Task task = new Task(new Semaphore(0), isAlive);
     sleeping.add(new Wake(now, wakes++, task));
-    Thread.startVirtualThread(
-        () -> {
-          task.turn().acquireUninterruptibly();
-          try {
-            checkAlive();
-            work.run();
-          } catch (Killed expected) {
-            // Its process is gone.
-          } catch (InterruptedException | RuntimeException | AssertionError e) {
-            failures.accept(e);
-          } finally {
-            wakeNext().turn().release();
-          }
-        });
+    Thread.startVirtualThread(() -> {
+      task.turn().acquireUninterruptibly();
+      try {
+        checkAlive();
+        work.run();
+      } catch (Killed expected) {
+        // Its process is gone.
+      } catch (InterruptedException | RuntimeException | AssertionError e) {
+        failures.accept(e);
+      } finally {
+        wakeNext().turn().release();
+      }
+    });
   }
 
   /** Lets the other tasks run. */

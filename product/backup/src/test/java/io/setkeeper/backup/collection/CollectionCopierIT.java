@@ -82,7 +82,8 @@ class CollectionCopierIT {
         {createIndexes: 'orders', indexes: [
           {name: 'n', key: {n: -1}, unique: true, partialFilterExpression: {n: {$gt: 0}}},
           {name: 'text', key: {note: 'text'}, collation: {locale: 'simple'}},
-          {name: 'ttl', key: {at: 1}, expireAfterSeconds: 60, hidden: true}]}""",
+          {name: 'ttl', key: {at: 1}, expireAfterSeconds: 60, hidden: true}]}\
+        """,
         "{create: 'capped', capped: true, size: 4096, max: 3}",
         "{insert: 'capped', documents: [{_id: 3}, {_id: 1}, {_id: 2}]}",
         "{create: 'empty'}",
@@ -312,12 +313,11 @@ class CollectionCopierIT {
         "{insert: 'orders', documents: [{_id: 1}]}",
         "{insert: 'carts', documents: [{_id: 1}]}");
 
-    assertThatThrownBy(
-            () ->
-                copy(
-                    "orders",
-                    false,
-                    on("Copying", () -> run(live, "{insert: 'orders', documents: [{_id: 2}]}"))))
+    assertThatThrownBy(() ->
+            copy(
+                "orders",
+                false,
+                on("Copying", () -> run(live, "{insert: 'orders', documents: [{_id: 2}]}"))))
         .hasMessageContaining("already exists");
     var _ =
         copy(

@@ -110,11 +110,10 @@ class LogServerIT {
               directory.resolve("restic"),
               new RecentOplog(set.client(), () -> Optional.of(BackedUpMongod.SET), _ -> {}));
       Thread.startVirtualThread(
-          new FutureTask<>(
-              () -> {
-                server.serve(listener);
-                return true;
-              }));
+          new FutureTask<>(() -> {
+            server.serve(listener);
+            return true;
+          }));
 
       assertThatThrownBy(() -> ask(listener, "wrong")).hasMessageContaining("password");
       Found found = ask(listener, "secret");
@@ -122,11 +121,10 @@ class LogServerIT {
       assertThat(found.periods).containsExactly("restorable", "searched");
       assertThat(found.events)
           .filteredOn(it -> it.database().equals("kinds") && it.origin() != Origin.MINOR)
-          .map(
-              it ->
-                  "%s %s %d %s"
-                      .formatted(it.origin(), it.collection(), it.count(), it.detail())
-                      .strip())
+          .map(it ->
+              "%s %s %d %s"
+                  .formatted(it.origin(), it.collection(), it.count(), it.detail())
+                  .strip())
           .isEqualTo(ofKinds);
       assertThat(found.events)
           .filteredOn(it -> !it.database().equals("kinds"))

@@ -37,11 +37,10 @@ class LogServerTest {
     LogServer server = new LogServer(settings, directory.resolve("cache"), OplogScan.Recent.NONE);
     try (ServerSocket listener = new ServerSocket(0, 500, InetAddress.getLoopbackAddress())) {
       Thread.startVirtualThread(
-          new FutureTask<>(
-              () -> {
-                server.serve(listener);
-                return true;
-              }));
+          new FutureTask<>(() -> {
+            server.serve(listener);
+            return true;
+          }));
       try (Strangers strangers = new Strangers(listener.getLocalPort(), 300, "{\"token\": ");
           Socket cli = new Socket(listener.getInetAddress(), listener.getLocalPort())) {
         await().until(() -> strangers.open() == LogServer.MOST_CLIENTS - 1);

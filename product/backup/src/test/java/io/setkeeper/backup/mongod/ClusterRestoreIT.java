@@ -87,9 +87,8 @@ class ClusterRestoreIT {
     router.run("{shardCollection: 'bank.cards', key: {_id: 1}}");
 
     config.run("{configureFailPoint: 'reshardingPauseCoordinatorBeforeCloning', mode: 'alwaysOn'}");
-    begin(
-        () ->
-            router.run("{reshardCollection: 'bank.cards', key: {owner: 1}, numInitialChunks: 1}"));
+    begin(() ->
+        router.run("{reshardCollection: 'bank.cards', key: {owner: 1}, numInitialChunks: 1}"));
     resharding = secondWith(() -> !config.notes("reshardingOperations", "{}").isEmpty());
     router.run("{abortReshardCollection: 'bank.cards'}");
 
@@ -100,11 +99,9 @@ class ClusterRestoreIT {
     b.run("{configureFailPoint: 'hangBeforeCommitingTxn', mode: 'alwaysOn'}");
     begin(() -> bank.transfer("teller", 2));
     inFlight =
-        secondWith(
-            () ->
-                !b.notes("transactions", "{state: 'prepared'}").isEmpty()
-                    && a.client().getDatabase("bank").getCollection("ledger").countDocuments()
-                        == 2);
+        secondWith(() ->
+            !b.notes("transactions", "{state: 'prepared'}").isEmpty()
+                && a.client().getDatabase("bank").getCollection("ledger").countDocuments() == 2);
     b.run("{configureFailPoint: 'hangBeforeCommitingTxn', mode: 'off'}");
     bank.transfer("teller", 3);
     for (BareServer set : List.of(config, a, b)) {

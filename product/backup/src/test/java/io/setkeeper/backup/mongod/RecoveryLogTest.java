@@ -32,7 +32,8 @@ class RecoveryLogTest {
     String tooLarge =
         """
         {"s":"D1", "c":"WRITE",    "id":4640401, "ctx":"ReplWriterWorker-0","attr":{"reason":\
-        "transaction is too large and will not fit in the storage engine cache","attempts":0}}""";
+        "transaction is too large and will not fit in the storage engine cache","attempts":0}}\
+        """;
     RecoveryLog log = new RecoveryLog();
 
     log.accept(tooLarge);

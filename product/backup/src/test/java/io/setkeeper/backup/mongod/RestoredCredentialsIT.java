@@ -121,9 +121,8 @@ class RestoredCredentialsIT {
       set.run("{updateUser: 'unarchived', pwd: 'later'}");
       set.run("{dropUser: 'dropped'}");
       UserLock users =
-          new UserLock(
-              (database, command) ->
-                  set.client().getDatabase(database).runCommand(command, BsonDocument.class));
+          new UserLock((database, command) ->
+              set.client().getDatabase(database).runCommand(command, BsonDocument.class));
       UserSnapshot running =
           UserSnapshot.of(BackedUpMongod.SET, OplogTail.newestHere(set.client()), users.users());
 

@@ -16,9 +16,10 @@ class RestoredSetTest {
   private final BsonDocument old =
       BsonDocument.parse(
           """
-      {_id: 'rs0', version: 7, term: 3, members: [
-        {_id: 5, host: 'm-1.old:1', tags: {zone: 'b', disk: 'ssd'}}, {_id: 9, host: 'm-0.old:1', tags: {zone: 'a'}}],
-       settings: {getLastErrorModes: {zones: {zone: 2}, fast: {disk: 1}}}}""");
+          {_id: 'rs0', version: 7, term: 3, members: [
+            {_id: 5, host: 'm-1.old:1', tags: {zone: 'b', disk: 'ssd'}}, {_id: 9, host: 'm-0.old:1', tags: {zone: 'a'}}],
+           settings: {getLastErrorModes: {zones: {zone: 2}, fast: {disk: 1}}}}\
+          """);
 
   private static RestoredSet set(String origin, int members, boolean listsAll) {
     List<HostPort> hosts =
@@ -68,9 +69,10 @@ class RestoredSetTest {
         "members",
         BsonArray.parse(
             """
-   [{_id: 0, host: 'm-0.dr:1', votes: 0, hidden: true, tags: {'setkeeper-site': 'standby'}},
-    {_id: 4, host: 'm-0.prod:1', votes: 1, tags: {zone: 'a', 'setkeeper-site': 'active',
-      'setkeeper-highest-id': '7', 'setkeeper-promoted-at': '3/900/1'}}]"""));
+            [{_id: 0, host: 'm-0.dr:1', votes: 0, hidden: true, tags: {'setkeeper-site': 'standby'}},
+             {_id: 4, host: 'm-0.prod:1', votes: 1, tags: {zone: 'a', 'setkeeper-site': 'active',
+               'setkeeper-highest-id': '7', 'setkeeper-promoted-at': '3/900/1'}}]\
+            """));
 
     assertThat(set("a", 1, true).config(old, LAST).getArray("members"))
         .map(it -> it.asDocument().getDocument("tags"))

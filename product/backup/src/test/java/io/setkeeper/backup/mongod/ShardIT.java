@@ -53,7 +53,8 @@ class ShardIT {
         "system.version",
         """
         {_id: 'shardIdentity', shardName: 'rs0', clusterId: ObjectId('6b06ee4c1e690628ad44c000'),
-         configsvrConnectionString: 'config/127.0.0.1:%d'}"""
+         configsvrConnectionString: 'config/127.0.0.1:%d'}\
+        """
             .formatted(cluster.socket().getLocalPort()));
   }
 

@@ -103,13 +103,12 @@ class RestoreRepositoryIT {
     assertThatThrownBy(
             () -> RestoreRepository.open(new BackupSettings(variables), directory, _ -> {}))
         .hasMessageContainingAll("lost-one", "lost-two");
-    assertThatThrownBy(
-            () ->
-                OplogScan.runOnBoth(
-                    new Repository(variables, "shop/mongo", directory),
-                    OplogScan.Recent.NONE,
-                    new LogQuery(Instant.EPOCH, 10),
-                    new LogProtocol.Answer(_ -> {})))
+    assertThatThrownBy(() ->
+            OplogScan.runOnBoth(
+                new Repository(variables, "shop/mongo", directory),
+                OplogScan.Recent.NONE,
+                new LogQuery(Instant.EPOCH, 10),
+                new LogProtocol.Answer(_ -> {})))
         .hasMessageContainingAll("lost-one", "lost-two");
   }
 

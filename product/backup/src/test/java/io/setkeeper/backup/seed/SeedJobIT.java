@@ -219,15 +219,13 @@ class SeedJobIT {
                 () -> {
                   Awaitility.await()
                       .atMost(Duration.ofMinutes(1))
-                      .until(
-                          () -> {
-                            IntStream.range(0, 40).forEach(_ -> order(1 << 20));
-                            archive();
-                            primary.run("{fsync: 1}");
-                            return Entries.position(local(primary, "oplog.rs"))
-                                    .compareTo(firstRound)
-                                > 0;
-                          });
+                      .until(() -> {
+                        IntStream.range(0, 40).forEach(_ -> order(1 << 20));
+                        archive();
+                        primary.run("{fsync: 1}");
+                        return Entries.position(local(primary, "oplog.rs")).compareTo(firstRound)
+                            > 0;
+                      });
                   primary.run("{replSetResizeOplog: 1, size: 20000}");
                 }));
 

@@ -31,15 +31,13 @@ public record SetShutdown(Map<String, String> pods) {
   public static Optional<SetShutdown> parse(String text) {
     return Optional.of(text)
         .filter(it -> it.startsWith(HEADER))
-        .map(
-            it ->
-                new SetShutdown(
-                    it.lines()
-                        .map(line -> line.split("=", 2))
-                        .filter(pair -> pair.length == 2)
-                        .collect(
-                            Collectors.toMap(
-                                pair -> pair[0], pair -> pair[1], (first, _) -> first))));
+        .map(it ->
+            new SetShutdown(
+                it.lines()
+                    .map(line -> line.split("=", 2))
+                    .filter(pair -> pair.length == 2)
+                    .collect(
+                        Collectors.toMap(pair -> pair[0], pair -> pair[1], (first, _) -> first))));
   }
 
   /** The notice as text, with a line for each pod. */

@@ -39,24 +39,22 @@ public record JoinProgress(
     }
     return record
         .join()
-        .map(
-            join ->
-                snapshot.pods().stream()
-                    .flatMap(
-                        pod ->
-                            snapshot.mongod(pod.name()) instanceof Mongod.InSet in
-                                    && record.isOf(in.config())
-                                ? Stream.of(Map.entry(pod.name(), in))
-                                : Stream.empty())
-                    .max(
-                        Map.Entry.comparingByValue(
-                            Comparator.comparingLong(
-                                    (Mongod.InSet in) -> in.config().version().version())
-                                .thenComparingLong(Mongod.InSet::term)
-                                .thenComparing(Mongod.InSet::writable)
-                                .thenComparing(in -> in.primary().isPresent())))
-                    .map(it -> seenBy(snapshot.seenFrom(it.getKey()), record, join, it.getValue()))
-                    .orElseGet(() -> withoutConfig(join)));
+        .map(join ->
+            snapshot.pods().stream()
+                .flatMap(pod ->
+                    snapshot.mongod(pod.name()) instanceof Mongod.InSet in
+                            && record.isOf(in.config())
+                        ? Stream.of(Map.entry(pod.name(), in))
+                        : Stream.empty())
+                .max(
+                    Map.Entry.comparingByValue(
+                        Comparator.comparingLong(
+                                (Mongod.InSet in) -> in.config().version().version())
+                            .thenComparingLong(Mongod.InSet::term)
+                            .thenComparing(Mongod.InSet::writable)
+                            .thenComparing(in -> in.primary().isPresent())))
+                .map(it -> seenBy(snapshot.seenFrom(it.getKey()), record, join, it.getValue()))
+                .orElseGet(() -> withoutConfig(join)));
   }
 
   private static JoinProgress withoutConfig(Join join) {
@@ -83,17 +81,15 @@ public record JoinProgress(
               case ANNOUNCE ->
                   set.dataOrdinals().allMatch(join.added()::contains)
                       && own.stream()
-                          .noneMatch(
-                              it ->
-                                  it.voting()
-                                      || (it.hidden()
-                                          && MemberNames.ordinal(snapshot, set, it.host()).stream()
-                                              .noneMatch(
-                                                  ordinal ->
-                                                      set.annotations()
-                                                          .member(ordinal)
-                                                          .hidden()
-                                                          .orElse(false))));
+                          .noneMatch(it ->
+                              it.voting()
+                                  || (it.hidden()
+                                      && MemberNames.ordinal(snapshot, set, it.host()).stream()
+                                          .noneMatch(ordinal ->
+                                              set.annotations()
+                                                  .member(ordinal)
+                                                  .hidden()
+                                                  .orElse(false))));
               case TAKE_OVER ->
                   mongod.writable()
                       && mongod.committed()

@@ -49,10 +49,9 @@ public record Sites(SiteRole role, List<Member> own, List<Member> other) {
                 SiteRole.ACTIVE,
                 own,
                 foreign.stream()
-                    .filter(
-                        it ->
-                            SiteRole.STANDBY.includes(it)
-                                || (it.arbiterOnly() && snapshot.join().isPresent()))
+                    .filter(it ->
+                        SiteRole.STANDBY.includes(it)
+                            || (it.arbiterOnly() && snapshot.join().isPresent()))
                     .toList())
             : new Sites(SiteRole.STANDBY, own, foreign));
   }
@@ -60,15 +59,11 @@ public record Sites(SiteRole role, List<Member> own, List<Member> other) {
   /** The answers of the pods that are members of the recorded replica set. */
   public static Stream<Mongod.InSet> members(Snapshot snapshot) {
     return snapshot.pods().stream()
-        .flatMap(
-            pod ->
-                snapshot.mongod(pod.name()) instanceof Mongod.InSet in
-                    ? Stream.of(in)
-                    : Stream.empty())
-        .filter(
-            in ->
-                !(snapshot.record() instanceof PersistedState.Initiated record)
-                    || record.isOf(in.config()));
+        .flatMap(pod ->
+            snapshot.mongod(pod.name()) instanceof Mongod.InSet in ? Stream.of(in) : Stream.empty())
+        .filter(in ->
+            !(snapshot.record() instanceof PersistedState.Initiated record)
+                || record.isOf(in.config()));
   }
 
   /** The member with this site's newest config. Among equals, it is the closest to the primary. */
@@ -85,10 +80,9 @@ public record Sites(SiteRole role, List<Member> own, List<Member> other) {
   private static boolean isPod(Snapshot snapshot, StatefulSetView.Known set, Member member) {
     return MemberNames.ordinal(snapshot, set, member.host()).isPresent()
         || snapshot.mongods().values().stream()
-            .anyMatch(
-                it ->
-                    it instanceof Mongod.InSet in
-                        && in.self().filter(self -> self.host().equals(member.host())).isPresent());
+            .anyMatch(it ->
+                it instanceof Mongod.InSet in
+                    && in.self().filter(self -> self.host().equals(member.host())).isPresent());
   }
 
   public List<Member> standby() {
@@ -140,15 +134,13 @@ public record Sites(SiteRole role, List<Member> own, List<Member> other) {
   public ReplicaSetConfig tagged(ReplicaSetConfig from, ReplicaSetConfig to) {
     OpTime promotedAt = StandbyPromotion.promotedAt(from);
     boolean losesId = SiteRole.isUsedIn(to) && highestId(to) < highestId(from);
-    return to.changeAll(
-            it ->
-                from.member(it.id()).isEmpty()
-                    ? StandbyPromotion.withPromotedAt(role.assign(it), promotedAt)
-                    : it)
-        .changeAll(
-            it ->
-                losesId && !it.arbiterOnly()
-                    ? it.withTag(SiteRole.HIGHEST_ID_TAG, Integer.toString(highestId(from)))
-                    : it);
+    return to.changeAll(it ->
+            from.member(it.id()).isEmpty()
+                ? StandbyPromotion.withPromotedAt(role.assign(it), promotedAt)
+                : it)
+        .changeAll(it ->
+            losesId && !it.arbiterOnly()
+                ? it.withTag(SiteRole.HIGHEST_ID_TAG, Integer.toString(highestId(from)))
+                : it);
   }
 }

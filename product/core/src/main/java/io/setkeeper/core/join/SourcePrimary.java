@@ -25,18 +25,16 @@ public record SourcePrimary(HostPort address, Mongod.InSet answer) {
       return Optional.empty();
     }
     return SourceMembers.answers(snapshot)
-        .flatMap(
-            it ->
-                it.getValue() instanceof Mongod.InSet in && in.writable()
-                    ? Stream.of(new SourcePrimary(it.getKey(), in))
-                    : Stream.empty())
+        .flatMap(it ->
+            it.getValue() instanceof Mongod.InSet in && in.writable()
+                ? Stream.of(new SourcePrimary(it.getKey(), in))
+                : Stream.empty())
         .filter(it -> record.isOf(it.answer.config()) && !record.hasReplaced(it.answer.config()))
-        .filter(
-            it ->
-                it.answer
-                    .self()
-                    .filter(self -> SourceMembers.includes(snapshot, it.answer.config(), self))
-                    .isPresent())
+        .filter(it ->
+            it.answer
+                .self()
+                .filter(self -> SourceMembers.includes(snapshot, it.answer.config(), self))
+                .isPresent())
         .max(Comparator.comparingLong(it -> it.answer.term()));
   }
 

@@ -36,11 +36,10 @@ public final class SourceTags {
   public static List<String> missing(List<Member> source, List<Map<String, String>> ofNewMembers) {
     return source.stream()
         .map(SourceTags::of)
-        .filter(
-            tags ->
-                !tags.isEmpty()
-                    && ofNewMembers.stream()
-                        .noneMatch(it -> it.entrySet().containsAll(tags.entrySet())))
+        .filter(tags ->
+            !tags.isEmpty()
+                && ofNewMembers.stream()
+                    .noneMatch(it -> it.entrySet().containsAll(tags.entrySet())))
         .map(Object::toString)
         .distinct()
         .toList();

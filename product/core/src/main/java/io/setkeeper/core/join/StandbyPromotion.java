@@ -102,11 +102,10 @@ public final class StandbyPromotion {
           && removed
               .config()
               .filter(SiteRole::isUsedIn)
-              .filter(
-                  it ->
-                      snapshot.join().isPresent()
-                          || !(snapshot.record() instanceof PersistedState.Initiated record
-                              && record.hasReplaced(it)))
+              .filter(it ->
+                  snapshot.join().isPresent()
+                      || !(snapshot.record() instanceof PersistedState.Initiated record
+                          && record.hasReplaced(it)))
               .filter(
                   it -> it.version().term() < 0 || mayHaveDiverged(removed, it.version().term()))
               .flatMap(it -> Sites.of(snapshot, it))
@@ -122,12 +121,11 @@ public final class StandbyPromotion {
   public static Optional<Member> answering(
       Snapshot snapshot, ReplicaSetConfig config, Sites sites) {
     return sites.other().stream()
-        .filter(
-            member ->
-                answers(snapshot, config, member)
-                    || snapshot.pods().stream()
-                        .flatMap(pod -> snapshot.inSet(config, pod).stream())
-                        .anyMatch(in -> hears(in, member)))
+        .filter(member ->
+            answers(snapshot, config, member)
+                || snapshot.pods().stream()
+                    .flatMap(pod -> snapshot.inSet(config, pod).stream())
+                    .anyMatch(in -> hears(in, member)))
         .findFirst();
   }
 

@@ -58,10 +58,8 @@ public record ProbeTargets(
     return own instanceof Mongod.InSet in
             && in.writable()
             && VoteAssignment.isVoteDue(withSources, in)
-        ? others(
-            pod ->
-                asked.contains(pod)
-                    || in.config().member(pod.host()).filter(Member::voting).isEmpty())
+        ? others(pod ->
+            asked.contains(pod) || in.config().member(pod.host()).filter(Member::voting).isEmpty())
         : asked;
   }
 

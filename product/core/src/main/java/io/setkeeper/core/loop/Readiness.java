@@ -213,10 +213,8 @@ public record Readiness(
     long behind = own.secondsBehindPrimary().orElse(0);
     long delay =
         own.self()
-            .map(
-                it ->
-                    IntendedLag.of(
-                        it, snapshot.selfPod(), snapshot.pods(), own.applied(), own.term()))
+            .map(it ->
+                IntendedLag.of(it, snapshot.selfPod(), snapshot.pods(), own.applied(), own.term()))
             .orElse(0L);
     return !isArbiter && behind > allowedLag.toSeconds() + delay
         ? Optional.of("this member is %d s behind the primary".formatted(behind))

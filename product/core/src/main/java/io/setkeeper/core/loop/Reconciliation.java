@@ -39,11 +39,10 @@ public record Reconciliation(
     Snapshot snapshot = plan.snapshot();
     Optional<Outcome> outcome =
         plan.action()
-            .map(
-                action ->
-                    ReconfigInvariants.violation(snapshot, action)
-                        .<Outcome>map(violation -> new Outcome.Refused(violation.toString()))
-                        .orElseGet(() -> cluster.perform(action)));
+            .map(action ->
+                ReconfigInvariants.violation(snapshot, action)
+                    .<Outcome>map(violation -> new Outcome.Refused(violation.toString()))
+                    .orElseGet(() -> cluster.perform(action)));
     return plan.with(outcome);
   }
 

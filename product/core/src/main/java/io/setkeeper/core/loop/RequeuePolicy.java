@@ -143,15 +143,14 @@ public final class RequeuePolicy {
   private static boolean hasLivePrimary(Snapshot snapshot) {
     return snapshot.ownMongod() instanceof Mongod.InSet own
         && own.primary()
-            .filter(
-                primary ->
-                    snapshot
-                        .pod(primary.host())
-                        .map(Pod::name)
-                        .filter(snapshot.mongods()::containsKey)
-                        .map(snapshot::mongod)
-                        .map(said -> said instanceof Mongod.InSet in && in.writable())
-                        .orElse(true))
+            .filter(primary ->
+                snapshot
+                    .pod(primary.host())
+                    .map(Pod::name)
+                    .filter(snapshot.mongods()::containsKey)
+                    .map(snapshot::mongod)
+                    .map(said -> said instanceof Mongod.InSet in && in.writable())
+                    .orElse(true))
             .isPresent();
   }
 }

@@ -99,17 +99,15 @@ public final class TerminationHold {
   private static List<String> toBeRemoved(
       Snapshot snapshot, StatefulSetView.Known set, ReplicaSetConfig config) {
     return config.members().stream()
-        .filter(
-            member ->
-                MemberPods.of(snapshot, config, member)
-                    .map(Pod::ordinal)
-                    .or(
-                        () ->
-                            MemberNames.presumedOrdinal(snapshot, set, member.host()).stream()
-                                .boxed()
-                                .findFirst())
-                    .filter(set::scalesDown)
-                    .isPresent())
+        .filter(member ->
+            MemberPods.of(snapshot, config, member)
+                .map(Pod::ordinal)
+                .or(() ->
+                    MemberNames.presumedOrdinal(snapshot, set, member.host()).stream()
+                        .boxed()
+                        .findFirst())
+                .filter(set::scalesDown)
+                .isPresent())
         .map(member -> member.host().toString())
         .toList();
   }

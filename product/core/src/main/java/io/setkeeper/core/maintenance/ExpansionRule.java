@@ -51,11 +51,10 @@ record ExpansionRule(ReplicaSet set, Instant now) {
       boolean isFirst = tasks.stream().noneMatch(MaintenanceTask.Restart.class::isInstance);
       replica
           .volume()
-          .flatMap(
-              it ->
-                  it.capacity() < it.requested()
-                      ? Optional.of(pending(replica, it, mayRestart && isFirst))
-                      : expansion(it, demand))
+          .flatMap(it ->
+              it.capacity() < it.requested()
+                  ? Optional.of(pending(replica, it, mayRestart && isFirst))
+                  : expansion(it, demand))
           .filter(it -> !tasks.contains(it))
           .ifPresent(tasks::add);
     }
@@ -136,12 +135,10 @@ record ExpansionRule(ReplicaSet set, Instant now) {
     return sizes()
         .filter(it -> !isTight(it, demand))
         .min()
-        .orElseGet(
-            () ->
-                StorageSize.roundedUp(
-                    Math.max(
-                        STEP * sizes().max().orElseThrow(),
-                        (demand + reserve(demand)) / THRESHOLD)));
+        .orElseGet(() ->
+            StorageSize.roundedUp(
+                Math.max(
+                    STEP * sizes().max().orElseThrow(), (demand + reserve(demand)) / THRESHOLD)));
   }
 
   private boolean isTight(long size, double demand) {

@@ -25,10 +25,9 @@ public final class Maintenance {
     List<MaintenanceTask> tasks = new ArrayList<>();
     state
         .certificate()
-        .ifPresent(
-            it ->
-                tasks.addAll(
-                    unlessPaused(it.isPaused(), RenewalRule.decide(it, state.isSteady(), now))));
+        .ifPresent(it ->
+            tasks.addAll(
+                unlessPaused(it.isPaused(), RenewalRule.decide(it, state.isSteady(), now))));
     for (ReplicaSet set : state.sets()) {
       boolean mayRestart =
           state.isSteady() && tasks.stream().noneMatch(MaintenanceTask.Restart.class::isInstance);

@@ -38,13 +38,12 @@ final class RenewalRule {
     certificate
         .caUntil()
         .filter(now.plus(CA_NOTICE)::isAfter)
-        .ifPresent(
-            until ->
-                tasks.add(
-                    new MaintenanceTask.Report(
-                        set,
-                        now.plus(CA_LAST_NOTICE).isAfter(until) ? Level.FAILURE : Level.WARNING,
-                        MaintenanceReason.CA_EXPIRES.with(until))));
+        .ifPresent(until ->
+            tasks.add(
+                new MaintenanceTask.Report(
+                    set,
+                    now.plus(CA_LAST_NOTICE).isAfter(until) ? Level.FAILURE : Level.WARNING,
+                    MaintenanceReason.CA_EXPIRES.with(until))));
     if (now.isBefore(certificate.renewalTime())) {
       tasks.add(
           new MaintenanceTask.Report(

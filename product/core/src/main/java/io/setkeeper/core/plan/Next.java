@@ -56,9 +56,8 @@ public sealed interface Next<S> {
       return rollOut
           .halted()
           .<Next<S>>map(cause -> new Halt<>(RollOutReason.POD_FAILS.with(cause)))
-          .orElseGet(
-              () ->
-                  new Wait<>(RollOutReason.PODS_REPLACED.with(rollOut.replaced(), rollOut.pods())));
+          .orElseGet(() ->
+              new Wait<>(RollOutReason.PODS_REPLACED.with(rollOut.replaced(), rollOut.pods())));
     }
     Optional<String> obstacle = set.obstacle();
     if (obstacle.isPresent()) {
@@ -78,11 +77,10 @@ public sealed interface Next<S> {
     return set.stuck()
         .filter(pod -> set.rollOut().isPresent())
         .filter(pod -> pod.terminating() ? set.isHalted() : isDue.test(pod))
-        .map(
-            pod ->
-                pod.terminating()
-                    ? new Wait<S>(RollOutReason.POD_ENDING.with(pod.name()))
-                    : new DeletePod<S>(pod.name()));
+        .map(pod ->
+            pod.terminating()
+                ? new Wait<S>(RollOutReason.POD_ENDING.with(pod.name()))
+                : new DeletePod<S>(pod.name()));
   }
 
   /**

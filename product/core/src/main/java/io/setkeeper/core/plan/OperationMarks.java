@@ -47,11 +47,10 @@ public final class OperationMarks {
     Stream<String> ofMembers =
         annotations.stream()
             .map(key -> key.substring(key.lastIndexOf('-') + 1))
-            .flatMap(
-                ordinal ->
-                    annotations.contains(Annotations.MOVED_MEMBER + ordinal)
-                        ? Stream.of(SPREAD)
-                        : onMember(annotations::contains, ordinal).map(ALERTING::get).stream());
+            .flatMap(ordinal ->
+                annotations.contains(Annotations.MOVED_MEMBER + ordinal)
+                    ? Stream.of(SPREAD)
+                    : onMember(annotations::contains, ordinal).map(ALERTING::get).stream());
     Stream<OperationKind> ofKey =
         Stream.of(OperationKind.KEY_ROTATION).filter(_ -> hasFormerKey(keyFile));
     return Stream.concat(ofMembers, ofKey.map(ALERTING::get)).collect(Collectors.toSet());

@@ -55,11 +55,10 @@ public record UserRotation(
   public List<UsersView.Stored> former() {
     return view instanceof UsersView.Known known
         ? known.stored().stream()
-            .filter(
-                it ->
-                    it.secret().equals(Optional.of(secret))
-                        && !it.principal().equals(user)
-                        && !isDeclaredElsewhere(it.principal()))
+            .filter(it ->
+                it.secret().equals(Optional.of(secret))
+                    && !it.principal().equals(user)
+                    && !isDeclaredElsewhere(it.principal()))
             .toList()
         : List.of();
   }
@@ -136,20 +135,17 @@ public record UserRotation(
             .toList();
     boolean isReady =
         own.stream()
-            .anyMatch(
-                it ->
-                    it.state() == UserStatus.State.READY
-                        && it.principal().equals(Optional.of(user)));
+            .anyMatch(it ->
+                it.state() == UserStatus.State.READY && it.principal().equals(Optional.of(user)));
     return own.stream()
         .filter(it -> it.state() == UserStatus.State.PROBLEM)
         .findFirst()
         .<Next<UserRotationStep>>map(
             it -> new Next.Refuse<>(UserRotationReason.USER_PROBLEM.with(it.text())))
-        .or(
-            () ->
-                isReady
-                    ? Optional.empty()
-                    : Optional.of(new Next.Wait<>(UserRotationReason.AWAIT_SIDECAR.with(user))));
+        .or(() ->
+            isReady
+                ? Optional.empty()
+                : Optional.of(new Next.Wait<>(UserRotationReason.AWAIT_SIDECAR.with(user))));
   }
 
   /** A client that reads from a secondary logs in there. */

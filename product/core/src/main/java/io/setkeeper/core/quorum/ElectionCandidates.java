@@ -34,11 +34,10 @@ public record ElectionCandidates(List<Candidate> ranked) {
     return new ElectionCandidates(
         own.config().members().stream()
             .filter(m -> m.voting() && m.priority() > 0)
-            .flatMap(
-                m ->
-                    answer(snapshot, own, m)
-                        .map(applied -> new Candidate(m, applied, ordinal(snapshot, m)))
-                        .stream())
+            .flatMap(m ->
+                answer(snapshot, own, m)
+                    .map(applied -> new Candidate(m, applied, ordinal(snapshot, m)))
+                    .stream())
             .sorted(
                 MOST_UP_TO_DATE_FIRST
                     .thenComparing(candidate -> last.equals(Optional.of(candidate.member())))

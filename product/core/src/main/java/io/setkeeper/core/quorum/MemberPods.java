@@ -22,17 +22,15 @@ public final class MemberPods {
   public static Optional<Pod> of(Snapshot snapshot, ReplicaSetConfig config, Member member) {
     return snapshot
         .pod(member.host())
-        .or(
-            () ->
-                snapshot.pods().stream()
-                    .filter(pod -> snapshot.inSet(config, pod).filter(is(member)).isPresent())
-                    .findFirst())
-        .or(
-            () ->
-                snapshot.pods().stream()
-                    .filter(pod -> snapshot.mongod(pod.name()) instanceof Mongod.Unknown)
-                    .filter(pod -> pod.isAt(member.host()))
-                    .findFirst());
+        .or(() ->
+            snapshot.pods().stream()
+                .filter(pod -> snapshot.inSet(config, pod).filter(is(member)).isPresent())
+                .findFirst())
+        .or(() ->
+            snapshot.pods().stream()
+                .filter(pod -> snapshot.mongod(pod.name()) instanceof Mongod.Unknown)
+                .filter(pod -> pod.isAt(member.host()))
+                .findFirst());
   }
 
   /** What the member's own mongod reports, if it reports that it is this member of this set. */
@@ -66,10 +64,8 @@ public final class MemberPods {
       Snapshot snapshot, ReplicaSetConfig config, List<Member> members) {
     return members.stream()
         .flatMap(member -> of(snapshot, config, member).stream())
-        .filter(
-            pod ->
-                snapshot.mongod(pod.name()) instanceof Mongod.InSet
-                    || runsWithoutAnswer(snapshot, pod))
+        .filter(pod ->
+            snapshot.mongod(pod.name()) instanceof Mongod.InSet || runsWithoutAnswer(snapshot, pod))
         .map(Pod::name)
         .toList();
   }

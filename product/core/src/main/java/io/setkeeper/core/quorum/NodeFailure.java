@@ -46,13 +46,11 @@ public record NodeFailure(String pod, Optional<String> node, Instant since, Stat
   /** The failures that the pods of a snapshot show. */
   public static List<NodeFailure> of(Snapshot snapshot, Instant now) {
     return snapshot.pods().stream()
-        .flatMap(
-            pod ->
-                pod.placement().failedSince(now).stream()
-                    .map(
-                        since ->
-                            new NodeFailure(
-                                pod.name(), pod.placement().node(), since, state(snapshot, pod))))
+        .flatMap(pod ->
+            pod.placement().failedSince(now).stream()
+                .map(since ->
+                    new NodeFailure(
+                        pod.name(), pod.placement().node(), since, state(snapshot, pod))))
         .toList();
   }
 

@@ -44,14 +44,12 @@ public record RemainingVoters(
         .max(
             Comparator.comparingLong(Mongod.InSet::term)
                 .thenComparingLong(it -> it.config().version().version()))
-        .flatMap(
-            latest ->
-                latest.config().members().stream()
-                    .filter(
-                        it ->
-                            MemberPods.of(snapshot, latest.config(), it).equals(snapshot.selfPod()))
-                    .findFirst()
-                    .map(self -> of(snapshot, latest, self, stalledAt)));
+        .flatMap(latest ->
+            latest.config().members().stream()
+                .filter(
+                    it -> MemberPods.of(snapshot, latest.config(), it).equals(snapshot.selfPod()))
+                .findFirst()
+                .map(self -> of(snapshot, latest, self, stalledAt)));
   }
 
   private static RemainingVoters of(
@@ -59,29 +57,25 @@ public record RemainingVoters(
     // Heartbeats show this member's last write, also if it does not answer its sidecar.
     long newest =
         answers(snapshot)
-            .flatMap(
-                answer ->
-                    answer.peers().stream()
-                        .filter(it -> it.id() == self.id() || it.id() == answer.selfId()))
-            .mapToLong(
-                it ->
-                    it.id() == self.id()
-                        ? Math.min(it.applied().seconds(), stalledAt.getEpochSecond())
-                        : it.applied().seconds())
+            .flatMap(answer ->
+                answer.peers().stream()
+                    .filter(it -> it.id() == self.id() || it.id() == answer.selfId()))
+            .mapToLong(it ->
+                it.id() == self.id()
+                    ? Math.min(it.applied().seconds(), stalledAt.getEpochSecond())
+                    : it.applied().seconds())
             .max()
             .orElse(0);
     List<Voter> voters =
         latest.config().voters().stream()
             .filter(it -> it.id() != self.id() && !it.arbiterOnly())
-            .flatMap(
-                member ->
-                    MemberPods.answer(snapshot, latest.config(), member).stream()
-                        .filter(it -> it.state().readable() && !it.applied().isNone())
-                        .filter(it -> newest - it.applied().seconds() <= LONGEST_LAG_SECONDS)
-                        .flatMap(
-                            answer ->
-                                staying(snapshot, latest, member).stream()
-                                    .map(pod -> new Voter(member, pod, answer))))
+            .flatMap(member ->
+                MemberPods.answer(snapshot, latest.config(), member).stream()
+                    .filter(it -> it.state().readable() && !it.applied().isNone())
+                    .filter(it -> newest - it.applied().seconds() <= LONGEST_LAG_SECONDS)
+                    .flatMap(answer ->
+                        staying(snapshot, latest, member).stream()
+                            .map(pod -> new Voter(member, pod, answer))))
             .toList();
     return new RemainingVoters(snapshot, latest, self, voters);
   }
@@ -89,13 +83,12 @@ public record RemainingVoters(
   /** The answers of the members of the set that the state ConfigMap names. */
   private static Stream<Mongod.InSet> answers(Snapshot snapshot) {
     return snapshot.pods().stream()
-        .flatMap(
-            pod ->
-                snapshot.mongod(pod.name()) instanceof Mongod.InSet in
-                        && snapshot.record() instanceof PersistedState.Initiated record
-                        && record.isOf(in.config())
-                    ? Stream.of(in)
-                    : Stream.empty());
+        .flatMap(pod ->
+            snapshot.mongod(pod.name()) instanceof Mongod.InSet in
+                    && snapshot.record() instanceof PersistedState.Initiated record
+                    && record.isOf(in.config())
+                ? Stream.of(in)
+                : Stream.empty());
   }
 
   private static Optional<Pod> staying(Snapshot snapshot, Mongod.InSet latest, Member member) {
@@ -117,13 +110,9 @@ public record RemainingVoters(
         latest,
         self,
         voters.stream()
-            .filter(
-                it ->
-                    snapshot
-                            .journalSyncs()
-                            .getOrDefault(it.pod().name(), longest)
-                            .compareTo(longest)
-                        < 0)
+            .filter(it ->
+                snapshot.journalSyncs().getOrDefault(it.pod().name(), longest).compareTo(longest)
+                    < 0)
             .toList());
   }
 
@@ -190,11 +179,10 @@ public record RemainingVoters(
   public boolean seeSelfAsPrimary() {
     return selfAsSeen().anyMatch(it -> it.state() == MemberState.PRIMARY)
         && answers(snapshot)
-            .noneMatch(
-                it ->
-                    it.selfId() != self.id()
-                        && it.state() == MemberState.PRIMARY
-                        && it.term() == latest.term());
+            .noneMatch(it ->
+                it.selfId() != self.id()
+                    && it.state() == MemberState.PRIMARY
+                    && it.term() == latest.term());
   }
 
   /** Whether this sidecar's member answers the heartbeats of another. */

@@ -60,17 +60,15 @@ final class DeclaredUsers {
     return first(all, UserStatus.State.PENDING)
         .<Decision>map(
             why -> new Decision.Wait(Reason.of(RULE, "Waiting for the declared users", why)))
-        .or(
-            () ->
-                first(all, UserStatus.State.PROBLEM)
-                    .filter(_ -> otherwise.reason().rule().equals(ConvergenceStatus.RULE))
-                    .map(
-                        why ->
-                            new Decision.Converged(
-                                Reason.of(
-                                    RULE,
-                                    "Nothing to do, but a declared user or role has a problem",
-                                    why))))
+        .or(() ->
+            first(all, UserStatus.State.PROBLEM)
+                .filter(_ -> otherwise.reason().rule().equals(ConvergenceStatus.RULE))
+                .map(why ->
+                    new Decision.Converged(
+                        Reason.of(
+                            RULE,
+                            "Nothing to do, but a declared user or role has a problem",
+                            why))))
         .orElse(otherwise);
   }
 
@@ -91,15 +89,14 @@ final class DeclaredUsers {
   private static boolean onlyChangesItsSecret(PrimaryView view, UserStatus status) {
     return view.snapshot().users() instanceof UsersView.Known users
         && users.declared().stream()
-            .anyMatch(
-                it ->
-                    it.differences().isEmpty()
-                        && status
-                            .change()
-                            .equals(
-                                Optional.of(
-                                    new UserChange(
-                                        UserChange.Type.UPDATE, it.principal(), it.secret()))));
+            .anyMatch(it ->
+                it.differences().isEmpty()
+                    && status
+                        .change()
+                        .equals(
+                            Optional.of(
+                                new UserChange(
+                                    UserChange.Type.UPDATE, it.principal(), it.secret()))));
   }
 
   private static Optional<String> first(List<UserStatus> all, UserStatus.State state) {

@@ -130,12 +130,11 @@ public record DesiredMembers(List<Wanted> members) {
         .pod(ordinal)
         .map(Pod::host)
         .or(() -> set.annotations().memberNames().flatMap(it -> it.address(ordinal)))
-        .or(
-            () ->
-                snapshot.pods().stream()
-                    .findFirst()
-                    .map(Pod::clusterHost)
-                    .map(h -> new HostPort(name + domain(h.host()), h.port())));
+        .or(() ->
+            snapshot.pods().stream()
+                .findFirst()
+                .map(Pod::clusterHost)
+                .map(h -> new HostPort(name + domain(h.host()), h.port())));
   }
 
   private static String domain(String host) {

@@ -43,11 +43,10 @@ public final class ElectableSecondaries {
     boolean hasOther =
         view.config().members().stream()
             .filter(m -> !view.isSelf(m) && !view.isScaledDown(m) && !view.isRemovalOrdered(m))
-            .anyMatch(
-                m ->
-                    VoteAssignment.isManaged(view, m)
-                        ? MemberAttributes.priority(view, m) > 0
-                        : m.priority() > 0);
+            .anyMatch(m ->
+                VoteAssignment.isManaged(view, m)
+                    ? MemberAttributes.priority(view, m) > 0
+                    : m.priority() > 0);
     return hasOther ? Optional.empty() : primary.self();
   }
 

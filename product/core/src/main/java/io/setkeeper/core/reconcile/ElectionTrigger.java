@@ -104,13 +104,11 @@ final class ElectionTrigger {
         .filter(last -> isTheLatest(last, snapshot, own, now))
         .filter(last -> own.peer(last.id()).filter(PeerView::healthy).isEmpty())
         .flatMap(last -> snapshot.pod(last.host()))
-        .filter(
-            pod ->
-                snapshot.mongod(pod.name()) instanceof Mongod.Unknown unknown && unknown.refused())
-        .map(
-            pod ->
-                "the primary's process is gone: %s refuses connections, and heartbeats to it fail"
-                    .formatted(pod.name()));
+        .filter(pod ->
+            snapshot.mongod(pod.name()) instanceof Mongod.Unknown unknown && unknown.refused())
+        .map(pod ->
+            "the primary's process is gone: %s refuses connections, and heartbeats to it fail"
+                .formatted(pod.name()));
   }
 
   private static Optional<String> primarySteppedDown(
@@ -119,9 +117,8 @@ final class ElectionTrigger {
         .filter(last -> isVacant(snapshot, own, now) && isTheLatest(last, snapshot, own, now))
         .flatMap(last -> snapshot.pod(last.host()))
         .filter(pod -> snapshot.mongod(pod.name()) instanceof Mongod.InSet last && !last.writable())
-        .map(
-            pod ->
-                pod.name() + " reports that it is no longer primary, and no member has taken over");
+        .map(pod ->
+            pod.name() + " reports that it is no longer primary, and no member has taken over");
   }
 
   /** Whether this term has had no primary for as long as a successor needs to take over. */
@@ -192,11 +189,10 @@ final class ElectionTrigger {
     return hasJustStarted
             && own.term() > 0
             && own.config().voters().stream()
-                .allMatch(
-                    v ->
-                        follows(own, v)
-                            && (v.arbiterOnly()
-                                || ElectionCandidates.answer(snapshot, own, v).isPresent()))
+                .allMatch(v ->
+                    follows(own, v)
+                        && (v.arbiterOnly()
+                            || ElectionCandidates.answer(snapshot, own, v).isPresent()))
         ? Optional.of("the whole set was restarted, and every voter reports itself as SECONDARY")
         : Optional.empty();
   }

@@ -39,11 +39,10 @@ final class EmptyVolumeCheck {
   static Optional<String> mayHoldAConfig(Snapshot snapshot) {
     return unlistedPvcs(snapshot)
         .or(() -> unseenPvc(snapshot))
-        .or(
-            () ->
-                snapshot.pods().stream()
-                    .flatMap(pod -> mayHoldAConfig(snapshot, pod).stream())
-                    .findFirst());
+        .or(() ->
+            snapshot.pods().stream()
+                .flatMap(pod -> mayHoldAConfig(snapshot, pod).stream())
+                .findFirst());
   }
 
   /** The first PVC whose volume can't be checked, because its pod does not exist. */
@@ -51,22 +50,20 @@ final class EmptyVolumeCheck {
     return snapshot.pvcs().stream()
         .filter(pvc -> snapshot.pod(pvc.ordinal()).isEmpty())
         .findFirst()
-        .map(
-            pvc ->
-                ("the pod of PVC %s does not exist yet, so its volume can't be checked for a"
-                        + " replica-set config; if the pod will not be created, scale up so that it"
-                        + " can be checked, or delete the PVC if you don't need its data")
-                    .formatted(pvc.name()));
+        .map(pvc ->
+            ("the pod of PVC %s does not exist yet, so its volume can't be checked for a"
+                    + " replica-set config; if the pod will not be created, scale up so that it"
+                    + " can be checked, or delete the PVC if you don't need its data")
+                .formatted(pvc.name()));
   }
 
   /** Why the PVCs are not known; empty if they are. */
   static Optional<String> unlistedPvcs(Snapshot snapshot) {
     return snapshot.pvcs().stream()
         .filter(pvc -> !pvc.listed())
-        .map(
-            pvc ->
-                "the PVCs can't be listed, and any of them may hold a replica-set config: "
-                    + pvc.name())
+        .map(pvc ->
+            "the PVCs can't be listed, and any of them may hold a replica-set config: "
+                + pvc.name())
         .findFirst();
   }
 

@@ -52,10 +52,9 @@ record FeatureCompatibility(PrimaryView view, Compatibility now) {
   static Optional<Decision> ordered(PrimaryView view, Instant time) {
     return view.own()
         .compatibility()
-        .flatMap(
-            now ->
-                new FeatureCompatibility(view, now)
-                    .decide(view.wanted().annotations().compatibility(), time));
+        .flatMap(now ->
+            new FeatureCompatibility(view, now)
+                .decide(view.wanted().annotations().compatibility(), time));
   }
 
   /** How a person can raise the FCV, if it is that of a former release. */
@@ -64,10 +63,8 @@ record FeatureCompatibility(PrimaryView view, Compatibility now) {
         .compatibility()
         .filter(now -> !now.isAt(now.release()))
         .filter(now -> now.features().compareTo(now.release()) <= 0)
-        .filter(
-            now ->
-                !(view.wanted().annotations().compatibility()
-                    instanceof CompatibilityRequest.After))
+        .filter(now ->
+            !(view.wanted().annotations().compatibility() instanceof CompatibilityRequest.After))
         .map(now -> new FeatureCompatibility(view, now).advice());
   }
 
@@ -126,12 +123,11 @@ record FeatureCompatibility(PrimaryView view, Compatibility now) {
   private boolean runRelease(List<Member> standby) {
     return !standby.isEmpty()
         && standby.stream()
-            .allMatch(
-                it ->
-                    view.snapshot().sources().get(it.host()) instanceof Mongod.InSet in
-                        && in.compatibility()
-                            .filter(its -> its.release().opens(now.release()))
-                            .isPresent());
+            .allMatch(it ->
+                view.snapshot().sources().get(it.host()) instanceof Mongod.InSet in
+                    && in.compatibility()
+                        .filter(its -> its.release().opens(now.release()))
+                        .isPresent());
   }
 
   /** Why some member may run another release than the primary. */

@@ -202,9 +202,8 @@ public final class Fencing {
   private static boolean noMemberHasNewer(Snapshot snapshot, Mongod.InSet own) {
     return snapshot.statefulSet() instanceof StatefulSetView.Known set
         && IntStream.range(set.firstOrdinal(), set.firstOrdinal() + set.size())
-            .allMatch(
-                ordinal ->
-                    snapshot.pod(ordinal).filter(p -> hasNoNewer(snapshot, own, p)).isPresent())
+            .allMatch(ordinal ->
+                snapshot.pod(ordinal).filter(p -> hasNoNewer(snapshot, own, p)).isPresent())
         && own.config().members().stream()
             .filter(m -> snapshot.pod(m.host()).isEmpty())
             .allMatch(
@@ -294,11 +293,9 @@ public final class Fencing {
   private static String recoveryAdvice(Snapshot snapshot, String condition) {
     boolean mayHavePrimary =
         snapshot.pods().stream()
-            .anyMatch(
-                pod ->
-                    MemberPods.runsWithoutAnswer(snapshot, pod)
-                        || (snapshot.mongod(pod.name()) instanceof Mongod.InSet in
-                            && in.writable()));
+            .anyMatch(pod ->
+                MemberPods.runsWithoutAnswer(snapshot, pod)
+                    || (snapshot.mongod(pod.name()) instanceof Mongod.InSet in && in.writable()));
     return mayHavePrimary || Situation.of(snapshot).recoversByPromotion()
         ? ""
         : ". If %s, request a forced recovery from the most up-to-date member that is left"

@@ -104,12 +104,11 @@ final class GracefulStepDown {
 
   private static boolean hasSuccessor(PrimaryView view, Pod self) {
     return electable(view)
-        .anyMatch(
-            m ->
-                view.snapshot()
-                    .pod(m.host())
-                    .filter(p -> p.terminating() && !endsLater(view, p, self))
-                    .isEmpty());
+        .anyMatch(m ->
+            view.snapshot()
+                .pod(m.host())
+                .filter(p -> p.terminating() && !endsLater(view, p, self))
+                .isEmpty());
   }
 
   private static Stream<Member> electable(PrimaryView view) {

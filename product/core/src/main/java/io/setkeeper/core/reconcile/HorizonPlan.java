@@ -80,12 +80,10 @@ record HorizonPlan(Snapshot snapshot, StatefulSetView.Known set, ReplicaSetConfi
   private Map<String, HostPort> addresses(Member member) {
     Map<String, HostPort> horizons = new HashMap<>(member.horizons());
     ordinal(member)
-        .ifPresent(
-            ordinal ->
-                patterns()
-                    .forEach(
-                        (name, pattern) ->
-                            pattern.address(ordinal).ifPresent(it -> horizons.put(name, it))));
+        .ifPresent(ordinal ->
+            patterns()
+                .forEach((name, pattern) ->
+                    pattern.address(ordinal).ifPresent(it -> horizons.put(name, it))));
     return horizons;
   }
 
@@ -163,10 +161,9 @@ record HorizonPlan(Snapshot snapshot, StatefulSetView.Known set, ReplicaSetConfi
   /** Whether the annotation says what becomes of each horizon of the set. */
   boolean namesAll() {
     return config.horizons().stream()
-        .allMatch(
-            name ->
-                patterns().containsKey(name)
-                    || set.annotations().external().filter(it -> it.removes(name)).isPresent());
+        .allMatch(name ->
+            patterns().containsKey(name)
+                || set.annotations().external().filter(it -> it.removes(name)).isPresent());
   }
 
   /** The command that writes an annotation for all horizons. It changes no member's address. */
@@ -176,10 +173,9 @@ record HorizonPlan(Snapshot snapshot, StatefulSetView.Known set, ReplicaSetConfi
       SortedMap<Integer, HostPort> known = new TreeMap<>();
       for (Member member : config.members()) {
         ordinal(member)
-            .ifPresent(
-                ordinal ->
-                    Optional.ofNullable(member.horizons().get(name))
-                        .ifPresent(it -> known.put(ordinal, it)));
+            .ifPresent(ordinal ->
+                Optional.ofNullable(member.horizons().get(name))
+                    .ifPresent(it -> known.put(ordinal, it)));
       }
       all.putIfAbsent(name, DerivedPattern.of(known));
     }
@@ -211,11 +207,9 @@ record HorizonPlan(Snapshot snapshot, StatefulSetView.Known set, ReplicaSetConfi
       return candidates(known)
           .filter(text -> text.contains("{"))
           .map(AddressPattern::new)
-          .filter(
-              pattern ->
-                  known.entrySet().stream()
-                      .allMatch(
-                          it -> pattern.address(it.getKey()).equals(Optional.of(it.getValue()))))
+          .filter(pattern ->
+              known.entrySet().stream()
+                  .allMatch(it -> pattern.address(it.getKey()).equals(Optional.of(it.getValue()))))
           .findFirst()
           .orElseGet(() -> list(known));
     }
@@ -231,12 +225,10 @@ record HorizonPlan(Snapshot snapshot, StatefulSetView.Known set, ReplicaSetConfi
           NUMBER
               .matcher(host)
               .results()
-              .flatMap(
-                  it ->
-                      placeholder(Integer.parseInt(it.group()) - ordinal, known.size())
-                          .map(
-                              text ->
-                                  host.substring(0, it.start()) + text + host.substring(it.end())));
+              .flatMap(it ->
+                  placeholder(Integer.parseInt(it.group()) - ordinal, known.size())
+                      .map(
+                          text -> host.substring(0, it.start()) + text + host.substring(it.end())));
       List<String> ports =
           Stream.concat(
                   Stream.of(Integer.toString(first.port())),

@@ -82,11 +82,9 @@ public final class Horizons {
     return Optional.of(plan.desired())
         .filter(next -> !next.equals(view.config()))
         .flatMap(next -> obstacle(plan, next))
-        .map(
-            why ->
-                new Decision.Converged(
-                    Reason.of(
-                        RULE, isRefused(plan) ? REFUSED : "Waiting to set the horizons", why)));
+        .map(why ->
+            new Decision.Converged(
+                Reason.of(RULE, isRefused(plan) ? REFUSED : "Waiting to set the horizons", why)));
   }
 
   /**
@@ -171,11 +169,10 @@ public final class Horizons {
   private static Optional<String> obstacle(HorizonPlan plan, ReplicaSetConfig next) {
     Snapshot snapshot = plan.snapshot();
     return plan.fault(next)
-        .or(
-            () ->
-                announced(plan, next).stream()
-                    .flatMap(it -> objection(snapshot, snapshot.protections(), it).stream())
-                    .findFirst());
+        .or(() ->
+            announced(plan, next).stream()
+                .flatMap(it -> objection(snapshot, snapshot.protections(), it).stream())
+                .findFirst());
   }
 
   private static Optional<String> objection(

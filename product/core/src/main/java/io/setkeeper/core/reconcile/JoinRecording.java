@@ -99,10 +99,8 @@ record JoinRecording(PrimaryView view, PersistedState.Initiated record, Join joi
   Join withPods(Join next, boolean isRemoved) {
     Set<Integer> added =
         view.podMembers().stream()
-            .filter(
-                it ->
-                    next.phase() == Join.Phase.LEAVE
-                        || !(it.arbiterOnly() || view.isScaledDown(it)))
+            .filter(it ->
+                next.phase() == Join.Phase.LEAVE || !(it.arbiterOnly() || view.isScaledDown(it)))
             .map(it -> view.ordinal(it).orElseThrow())
             .collect(Collectors.toSet());
     return next.withAdded(added).withRemovals(removals(added, isRemoved));
@@ -129,11 +127,10 @@ record JoinRecording(PrimaryView view, PersistedState.Initiated record, Join joi
     return Stream.concat(
             join.voters().stream(),
             view.sourceMembers().stream()
-                .filter(
-                    it ->
-                        it.votes() > 0
-                            && join.voters().stream()
-                                .noneMatch(known -> known.host().equals(it.host())))
+                .filter(it ->
+                    it.votes() > 0
+                        && join.voters().stream()
+                            .noneMatch(known -> known.host().equals(it.host())))
                 .map(it -> new Join.Voter(it.host(), it.priority(), it.arbiterOnly())))
         .toList();
   }

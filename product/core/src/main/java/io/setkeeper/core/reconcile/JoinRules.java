@@ -79,9 +79,8 @@ final class JoinRules {
 
   static Optional<Decision> add(PrimaryView view) {
     return MemberAddition.hidden(view)
-        .map(
-            it ->
-                JoinRecording.refusalToAdd(view).or(() -> SiteRules.refusalToAdd(view)).orElse(it));
+        .map(it ->
+            JoinRecording.refusalToAdd(view).or(() -> SiteRules.refusalToAdd(view)).orElse(it));
   }
 
   /** The take-over starts only if it can be completed. Clients discover the pods first. */
@@ -102,10 +101,8 @@ final class JoinRules {
     OptionalInt missing =
         view.wanted()
             .dataOrdinals()
-            .filter(
-                ordinal ->
-                    managed.stream()
-                        .noneMatch(it -> view.ordinal(it).equals(OptionalInt.of(ordinal))))
+            .filter(ordinal ->
+                managed.stream().noneMatch(it -> view.ordinal(it).equals(OptionalInt.of(ordinal))))
             .findFirst();
 
     if (missing.isPresent() && managed.stream().noneMatch(Member::voting)) {

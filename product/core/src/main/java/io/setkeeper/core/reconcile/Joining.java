@@ -88,12 +88,11 @@ final class Joining {
         idOf(snapshot.ownMongod())
             .or(() -> annotations.join().replicaSetId())
             .map(List::of)
-            .orElseGet(
-                () ->
-                    SourceMembers.answers(snapshot)
-                        .flatMap(it -> idOf(it.getValue()).stream())
-                        .distinct()
-                        .toList());
+            .orElseGet(() ->
+                SourceMembers.answers(snapshot)
+                    .flatMap(it -> idOf(it.getValue()).stream())
+                    .distinct()
+                    .toList());
     if (ids.size() > 1) {
       return refuses(
           "the seeds belong to different replica sets (%s); correct %s"
@@ -173,11 +172,10 @@ final class Joining {
       return Optional.empty();
     }
     return SourceMembers.answers(snapshot)
-        .flatMap(
-            it ->
-                it.getValue() instanceof Mongod.InSet in && in.writable()
-                    ? in.config().members().stream()
-                    : Stream.empty())
+        .flatMap(it ->
+            it.getValue() instanceof Mongod.InSet in && in.writable()
+                ? in.config().members().stream()
+                : Stream.empty())
         .filter(it -> !(it.hidden() && it.tags().containsKey(AnnotatedSettings.TAG)))
         .filter(it -> !SiteRole.STANDBY.includes(it))
         .map(Member::host)

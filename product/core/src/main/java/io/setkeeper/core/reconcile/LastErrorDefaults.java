@@ -21,21 +21,19 @@ final class LastErrorDefaults {
 
   static Optional<Decision> decide(PrimaryView view) {
     return remedy(view)
-        .map(
-            remedy ->
-                new Decision.Converged(
-                    Reason.of(
-                        ImplicitWriteConcern.RULE,
-                        "Nothing to do, but MongoDB 5.0 would not start with this config",
-                        remedy)));
+        .map(remedy ->
+            new Decision.Converged(
+                Reason.of(
+                    ImplicitWriteConcern.RULE,
+                    "Nothing to do, but MongoDB 5.0 would not start with this config",
+                    remedy)));
   }
 
   /** What to do about a member that is down, if an upgrade can be the reason; else nothing. */
   static String afterUpgrade(PrimaryView view) {
     return remedy(view)
-        .map(
-            remedy ->
-                "; if it was upgraded, give its pod the old image again first, because " + remedy)
+        .map(remedy ->
+            "; if it was upgraded, give its pod the old image again first, because " + remedy)
         .orElse("");
   }
 
@@ -43,9 +41,8 @@ final class LastErrorDefaults {
     return view.own()
         .defaultWriteConcern()
         .lastErrorDefaults()
-        .map(
-            concern ->
-                "no mongod from 5.0 on starts with settings.getLastErrorDefaults in the config; before you change the image, run on the primary (the first command on a mongos, if this is a shard): db.adminCommand({setDefaultRWConcern: 1, defaultWriteConcern: %s}); cfg = rs.conf(); cfg.settings.getLastErrorDefaults = {w: 1, wtimeout: 0}; rs.reconfig(cfg)"
-                    .formatted(concern));
+        .map(concern ->
+            "no mongod from 5.0 on starts with settings.getLastErrorDefaults in the config; before you change the image, run on the primary (the first command on a mongos, if this is a shard): db.adminCommand({setDefaultRWConcern: 1, defaultWriteConcern: %s}); cfg = rs.conf(); cfg.settings.getLastErrorDefaults = {w: 1, wtimeout: 0}; rs.reconfig(cfg)"
+                .formatted(concern));
   }
 }

@@ -58,28 +58,24 @@ final class MemberAddition {
     List<Pod> missing = missing(view).stream().filter(pod -> !isArbiter(view, pod)).toList();
     List<Pod> diverged =
         missing.stream()
-            .filter(
-                pod ->
-                    view.sites().isPresent()
-                        && StandbyPromotion.mayHaveDiverged(
-                            view.snapshot().mongod(pod.name()), view.own().term()))
+            .filter(pod ->
+                view.sites().isPresent()
+                    && StandbyPromotion.mayHaveDiverged(
+                        view.snapshot().mongod(pod.name()), view.own().term()))
             .toList();
     return decide(
             view,
             withOneCopy(view, missing.stream().filter(pod -> !diverged.contains(pod)).toList()),
             AnnotatedSettings::hide)
-        .or(
-            () ->
-                diverged.stream()
-                    .findFirst()
-                    .map(
-                        pod ->
-                            new Decision.Refuse(
-                                Reason.of(
-                                    SiteRules.FENCED,
-                                    "Not adding %s: the other site was promoted"
-                                        .formatted(pod.name()),
-                                    "its volume may have writes that the active site lacks; setkeeper standby rejoin saves them, and makes this site the standby"))));
+        .or(() ->
+            diverged.stream()
+                .findFirst()
+                .map(pod ->
+                    new Decision.Refuse(
+                        Reason.of(
+                            SiteRules.FENCED,
+                            "Not adding %s: the other site was promoted".formatted(pod.name()),
+                            "its volume may have writes that the active site lacks; setkeeper standby rejoin saves them, and makes this site the standby"))));
   }
 
   /**
@@ -92,10 +88,8 @@ final class MemberAddition {
     }
     List<Pod> waiting =
         missing.stream()
-            .filter(
-                pod ->
-                    view.snapshot().mongod(pod.name()) instanceof Mongod.Uninitiated it
-                        && it.empty())
+            .filter(pod ->
+                view.snapshot().mongod(pod.name()) instanceof Mongod.Uninitiated it && it.empty())
             .skip(awaitsFirstCopy(view) ? 0 : 1)
             .toList();
     return missing.stream().filter(pod -> !waiting.contains(pod)).toList();

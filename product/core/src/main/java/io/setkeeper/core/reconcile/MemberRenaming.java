@@ -51,12 +51,11 @@ final class MemberRenaming {
         .sorted(
             Comparator.comparing(
                 pod -> !(isRoutable(pod) && pod.name().equals(view.snapshot().self()))))
-        .flatMap(
-            pod ->
-                memberOf(view, pod)
-                    .filter(member -> !isHorizon(member, pod.host()))
-                    .map(member -> rename(view, member, pod))
-                    .stream())
+        .flatMap(pod ->
+            memberOf(view, pod)
+                .filter(member -> !isHorizon(member, pod.host()))
+                .map(member -> rename(view, member, pod))
+                .stream())
         .map(rename -> view.wanted().fresh() ? rename : readAgain())
         .findFirst();
   }
@@ -71,10 +70,9 @@ final class MemberRenaming {
         .map(it -> it.annotation() + ": " + it.why())
         .findFirst()
         .or(() -> changedDuringJoin(snapshot, wanted))
-        .map(
-            why ->
-                new Decision.Refuse(
-                    Reason.of(RULE, "Changing nothing: the members' names are unknown", why)));
+        .map(why ->
+            new Decision.Refuse(
+                Reason.of(RULE, "Changing nothing: the members' names are unknown", why)));
   }
 
   private static Optional<String> changedDuringJoin(
@@ -87,10 +85,9 @@ final class MemberRenaming {
     }
     return own.self()
         .filter(it -> MemberNames.ordinal(snapshot, wanted, it.host()).isEmpty())
-        .map(
-            it ->
-                "%s has joined as %s; restore the annotation %s, and keep it until the migration is finished"
-                    .formatted(snapshot.self(), it.host(), Annotations.MEMBER_NAMES));
+        .map(it ->
+            "%s has joined as %s; restore the annotation %s, and keep it until the migration is finished"
+                .formatted(snapshot.self(), it.host(), Annotations.MEMBER_NAMES));
   }
 
   private static boolean isRoutable(Pod pod) {

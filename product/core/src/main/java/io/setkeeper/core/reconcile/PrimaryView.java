@@ -255,11 +255,10 @@ final class PrimaryView {
   Optional<Member> memberOf(Pod pod) {
     return config()
         .member(pod.host())
-        .or(
-            () ->
-                config().members().stream()
-                    .filter(m -> ordinal(m).equals(OptionalInt.of(pod.ordinal())))
-                    .findFirst());
+        .or(() ->
+            config().members().stream()
+                .filter(m -> ordinal(m).equals(OptionalInt.of(pod.ordinal())))
+                .findFirst());
   }
 
   /** The member's state as the primary sees it; DOWN if the primary does not see it. */
@@ -293,11 +292,9 @@ final class PrimaryView {
   boolean reportsData(Member member) {
     return snapshot
         .pod(member.host())
-        .filter(
-            pod ->
-                snapshot.mongod(pod.name()) instanceof Mongod.InSet in
-                    && (in.state() == MemberState.SECONDARY
-                        || in.state() == MemberState.RECOVERING))
+        .filter(pod ->
+            snapshot.mongod(pod.name()) instanceof Mongod.InSet in
+                && (in.state() == MemberState.SECONDARY || in.state() == MemberState.RECOVERING))
         .isPresent();
   }
 

@@ -66,9 +66,8 @@ public final class Recovery {
 
   private static Optional<Decision> ordered(Snapshot snapshot, StatefulSetView.Known wanted) {
     return pending(snapshot, wanted)
-        .flatMap(
-            order ->
-                Survivor.of(snapshot).map(survivor -> decide(snapshot, wanted, order, survivor)));
+        .flatMap(order ->
+            Survivor.of(snapshot).map(survivor -> decide(snapshot, wanted, order, survivor)));
   }
 
   /**
@@ -80,11 +79,10 @@ public final class Recovery {
         .annotations()
         .recoverFrom()
         .filter(order -> order.survivor().equals(snapshot.self()))
-        .filter(
-            order ->
-                Survivor.of(snapshot)
-                    .filter(survivor -> survivor.config().version().equals(order.version()))
-                    .isPresent());
+        .filter(order ->
+            Survivor.of(snapshot)
+                .filter(survivor -> survivor.config().version().equals(order.version()))
+                .isPresent());
   }
 
   private static Decision decide(
@@ -97,10 +95,9 @@ public final class Recovery {
         new RecoveryPreconditions(snapshot, wanted, order, survivor, givenUp).objection();
     if (objection.isPresent()) {
       return withdraw(snapshot, wanted)
-          .orElseGet(
-              () ->
-                  new Decision.Refuse(
-                      Reason.of(RULE, "Not recovering as requested: " + order, objection.get())));
+          .orElseGet(() ->
+              new Decision.Refuse(
+                  Reason.of(RULE, "Not recovering as requested: " + order, objection.get())));
     }
     if (!wanted.fresh()) {
       return new Decision.ReadAgain(
@@ -271,11 +268,8 @@ public final class Recovery {
         case Mongod.InSet in when in.state().readable() && !in.writable() ->
             pod.map(p -> new Survivor(p, in.config(), in.self(), in.applied()));
         case Mongod.Removed removed ->
-            pod.flatMap(
-                p ->
-                    removed
-                        .config()
-                        .map(c -> new Survivor(p, c, Optional.empty(), removed.written())));
+            pod.flatMap(p ->
+                removed.config().map(c -> new Survivor(p, c, Optional.empty(), removed.written())));
         case Mongod.InSet in -> Optional.empty();
         case Mongod.Uninitiated uninitiated -> Optional.empty();
         case Mongod.Unknown unknown -> Optional.empty();

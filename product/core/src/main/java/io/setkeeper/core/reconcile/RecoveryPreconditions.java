@@ -89,11 +89,10 @@ record RecoveryPreconditions(
         .filter(ordinal -> snapshot.pod(ordinal).filter(it -> !mayHaveNewestConfig(it)).isEmpty())
         .mapToObj(ordinal -> wanted.name() + "-" + ordinal)
         .findFirst()
-        .map(
-            name ->
-                ("%s does not answer, or has the set's newest config: a request that names no"
-                        + " lost member is valid only if no pod has that config")
-                    .formatted(name));
+        .map(name ->
+            ("%s does not answer, or has the set's newest config: a request that names no"
+                    + " lost member is valid only if no pod has that config")
+                .formatted(name));
   }
 
   private boolean mayHaveNewestConfig(Pod pod) {
@@ -112,13 +111,11 @@ record RecoveryPreconditions(
         snapshot.ownMongod() instanceof Mongod.InSet in
             ? in.primary().map(m -> MemberNames.of(snapshot, m))
             : Optional.empty();
-    return seen.or(
-            () ->
-                snapshot.pods().stream()
-                    .map(Pod::name)
-                    .filter(
-                        name -> snapshot.mongod(name) instanceof Mongod.InSet in && in.writable())
-                    .findFirst())
+    return seen.or(() ->
+            snapshot.pods().stream()
+                .map(Pod::name)
+                .filter(name -> snapshot.mongod(name) instanceof Mongod.InSet in && in.writable())
+                .findFirst())
         .map(name -> name + " is primary: the set has a majority");
   }
 
@@ -137,14 +134,13 @@ record RecoveryPreconditions(
     List<Member> voters = survivor.config().voters();
     long answering =
         voters.stream()
-            .filter(
-                v ->
-                    isSelf(v)
-                        || isRunningArbiter(v)
-                        || answer(v)
-                            .filter(in -> in.state().votes())
-                            .filter(in -> !Fencing.isReplaced(snapshot, in.config()))
-                            .isPresent())
+            .filter(v ->
+                isSelf(v)
+                    || isRunningArbiter(v)
+                    || answer(v)
+                        .filter(in -> in.state().votes())
+                        .filter(in -> !Fencing.isReplaced(snapshot, in.config()))
+                        .isPresent())
             .count();
     return answering >= survivor.config().majority()
         ? Optional.of(
@@ -164,10 +160,9 @@ record RecoveryPreconditions(
     return survivor.config().members().stream()
         .filter(m -> inStandby(m).filter(it -> it.compareTo(survivor.applied()) > 0).isPresent())
         .findFirst()
-        .map(
-            it ->
-                it.host()
-                    + " of the standby has more data than the survivor: wait until the survivor has caught up, or stop this site and promote the standby");
+        .map(it ->
+            it.host()
+                + " of the standby has more data than the survivor: wait until the survivor has caught up, or stop this site and promote the standby");
   }
 
   /** The position of a member that is in this site's standby, and answers heartbeats. */
@@ -221,10 +216,9 @@ record RecoveryPreconditions(
         .findFirst()
         .map(m -> MemberNames.of(snapshot, m))
         .or(this::podIsSilent)
-        .map(
-            name ->
-                "%s does not answer and is not given up: it may have more data, or be needed for a majority"
-                    .formatted(name));
+        .map(name ->
+            "%s does not answer and is not given up: it may have more data, or be needed for a majority"
+                .formatted(name));
   }
 
   /**

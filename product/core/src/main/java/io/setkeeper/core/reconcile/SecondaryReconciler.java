@@ -166,11 +166,10 @@ final class SecondaryReconciler {
   private static boolean isOwnHost(Snapshot snapshot, StatefulSetView.Known wanted, HostPort host) {
     return snapshot
         .selfPod()
-        .filter(
-            pod ->
-                pod.host().equals(host)
-                    || MemberNames.ordinal(snapshot, wanted, host)
-                        .equals(OptionalInt.of(pod.ordinal())))
+        .filter(pod ->
+            pod.host().equals(host)
+                || MemberNames.ordinal(snapshot, wanted, host)
+                    .equals(OptionalInt.of(pod.ordinal())))
         .isPresent();
   }
 
@@ -193,14 +192,13 @@ final class SecondaryReconciler {
   private static boolean noMemberHasData(
       Snapshot snapshot, ReplicaSetConfig config, Predicate<Mongod.InSet> counts) {
     return snapshot.pods().stream()
-        .allMatch(
-            pod ->
-                !(snapshot.mongod(pod.name()) instanceof Mongod.Unknown)
-                    && snapshot
-                        .inSet(config, pod)
-                        .filter(counts)
-                        .filter(in -> !in.applied().isNone() || in.primary().isPresent())
-                        .isEmpty());
+        .allMatch(pod ->
+            !(snapshot.mongod(pod.name()) instanceof Mongod.Unknown)
+                && snapshot
+                    .inSet(config, pod)
+                    .filter(counts)
+                    .filter(in -> !in.applied().isNone() || in.primary().isPresent())
+                    .isEmpty());
   }
 
   private static String recoveryCommand(

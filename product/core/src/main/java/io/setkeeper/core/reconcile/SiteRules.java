@@ -136,23 +136,20 @@ public final class SiteRules {
   /** Carries out a request, or confirms to a new standby that this site follows these rules. */
   static Optional<Decision> decide(PrimaryView view) {
     return view.sites()
-        .flatMap(
-            sites ->
-                view.wanted()
-                    .annotations()
-                    .join()
-                    .site()
-                    .filter(
-                        it ->
-                            it.version() == view.config().version().version()
-                                && SiteRole.isUsedIn(view.config()))
-                    .flatMap(
-                        it ->
-                            it.kind() == SiteRequest.Kind.SWITCH
-                                ? switchOver(view, sites)
-                                : remove(view, sites))
-                    .map(view::afterFreshRead)
-                    .or(() -> confirm(view, sites)));
+        .flatMap(sites ->
+            view.wanted()
+                .annotations()
+                .join()
+                .site()
+                .filter(it ->
+                    it.version() == view.config().version().version()
+                        && SiteRole.isUsedIn(view.config()))
+                .flatMap(it ->
+                    it.kind() == SiteRequest.Kind.SWITCH
+                        ? switchOver(view, sites)
+                        : remove(view, sites))
+                .map(view::afterFreshRead)
+                .or(() -> confirm(view, sites)));
   }
 
   private static Optional<Decision> confirm(PrimaryView view, Sites sites) {
@@ -177,18 +174,15 @@ public final class SiteRules {
     // The wait for a missing member must not hide why its pod can't be added.
     return JoinRules.obstacleToTakeOver(view)
         .map(it -> JoinRules.add(view).orElse(it))
-        .or(
-            () ->
-                JoinRules.change(
-                    view,
-                    view.config()
-                        .changeAll(
-                            it ->
-                                (sites.own().contains(it) ? SiteRole.ACTIVE : SiteRole.STANDBY)
-                                    .assign(it)),
-                    SWITCH,
-                    "Making this site active",
-                    "a switch was requested, and its members are caught up"));
+        .or(() ->
+            JoinRules.change(
+                view,
+                view.config()
+                    .changeAll(it ->
+                        (sites.own().contains(it) ? SiteRole.ACTIVE : SiteRole.STANDBY).assign(it)),
+                SWITCH,
+                "Making this site active",
+                "a switch was requested, and its members are caught up"));
   }
 
   private static Optional<Decision> remove(PrimaryView view, Sites sites) {
@@ -207,13 +201,12 @@ public final class SiteRules {
     return view.sites()
         .filter(it -> it.role() == SiteRole.STANDBY)
         .flatMap(it -> it.other().stream().filter(SiteRole.STANDBY::includes).findFirst())
-        .flatMap(
-            it ->
-                refuses(
-                    RULE,
-                    "Not joining as a second standby",
-                    "%s belongs to another standby; run setkeeper standby remove on the active site first"
-                        .formatted(it.host())));
+        .flatMap(it ->
+            refuses(
+                RULE,
+                "Not joining as a second standby",
+                "%s belongs to another standby; run setkeeper standby remove on the active site first"
+                    .formatted(it.host())));
   }
 
   /**
@@ -233,26 +226,22 @@ public final class SiteRules {
         };
     return stored
         .filter(it -> SiteRole.isUsedIn(it) && record.isOf(it) && !record.hasReplaced(it))
-        .flatMap(
-            config ->
-                Sites.of(snapshot, config)
-                    .filter(it -> isDemoted(snapshot, it))
-                    .map(
-                        sites ->
-                            record
-                                .with(snapshot.join().orElseGet(() -> following(sites)))
-                                .withOldestVersion(
-                                    Math.max(
-                                        record.oldestVersion(), config.version().version() - 1))))
+        .flatMap(config ->
+            Sites.of(snapshot, config)
+                .filter(it -> isDemoted(snapshot, it))
+                .map(sites ->
+                    record
+                        .with(snapshot.join().orElseGet(() -> following(sites)))
+                        .withOldestVersion(
+                            Math.max(record.oldestVersion(), config.version().version() - 1))))
         .filter(it -> !it.equals(record))
-        .map(
-            it ->
-                new Decision.Act(
-                    new Action.WriteRecord(record, it),
-                    Reason.of(
-                        RULE,
-                        "Recording that the other site has taken over",
-                        "this member's config shows it")));
+        .map(it ->
+            new Decision.Act(
+                new Action.WriteRecord(record, it),
+                Reason.of(
+                    RULE,
+                    "Recording that the other site has taken over",
+                    "this member's config shows it")));
   }
 
   /**
@@ -265,22 +254,20 @@ public final class SiteRules {
     }
     return Situation.of(snapshot)
         .migration()
-        .filter(
-            it ->
-                (it.isPassive() && wanted.annotations().join().standby())
-                    || (snapshot.ownMongod() instanceof Mongod.InSet own
-                        && record.isOf(own.config())
-                        && own.self()
-                            .filter(self -> self.tags().containsKey(SiteRole.TAG))
-                            .isPresent()))
-        .map(
-            it ->
-                new Decision.Act(
-                    new Action.WriteRecord(record, record.with(it.withStandby(true))),
-                    Reason.of(
-                        RULE,
-                        "Recording that the source is the other site",
-                        "an older sidecar has recorded a migration")));
+        .filter(it ->
+            (it.isPassive() && wanted.annotations().join().standby())
+                || (snapshot.ownMongod() instanceof Mongod.InSet own
+                    && record.isOf(own.config())
+                    && own.self()
+                        .filter(self -> self.tags().containsKey(SiteRole.TAG))
+                        .isPresent()))
+        .map(it ->
+            new Decision.Act(
+                new Action.WriteRecord(record, record.with(it.withStandby(true))),
+                Reason.of(
+                    RULE,
+                    "Recording that the source is the other site",
+                    "an older sidecar has recorded a migration")));
   }
 
   private static boolean isDemoted(Snapshot snapshot, Sites sites) {

@@ -99,12 +99,11 @@ public final class StallRecovery {
   /** A pod's condition if the rule may act on it. Its sidecar must then ask the other mongods. */
   public static Optional<MemberCondition> fault(Optional<Pod> pod) {
     return pod.flatMap(Pod::condition)
-        .filter(
-            it ->
-                switch (it.kind()) {
-                  case DISK_STALLED, NOT_RESPONDING, DISK_SLOW -> true;
-                  case LOCKED, DISK_FULL, NO_CONNECTIONS, DISK_SATURATED -> false;
-                });
+        .filter(it ->
+            switch (it.kind()) {
+              case DISK_STALLED, NOT_RESPONDING, DISK_SLOW -> true;
+              case LOCKED, DISK_FULL, NO_CONNECTIONS, DISK_SATURATED -> false;
+            });
   }
 
   /** The pods whose mongods must make a test write for this pass. Usually there are none. */
@@ -155,11 +154,8 @@ public final class StallRecovery {
   static Optional<Decision> decide(
       Snapshot snapshot, StatefulSetView.Known set, Policy policy, Instant now) {
     return fault(snapshot.selfPod())
-        .flatMap(
-            it ->
-                isSlow(it)
-                    ? slow(snapshot, set, policy, it, now)
-                    : stalled(snapshot, set, it, now));
+        .flatMap(it ->
+            isSlow(it) ? slow(snapshot, set, policy, it, now) : stalled(snapshot, set, it, now));
   }
 
   private static Optional<Decision> stalled(
@@ -208,14 +204,13 @@ public final class StallRecovery {
         .successor(snapshot.memory().stalls().elections())
         .filter(_ -> leads)
         .map(successor -> failOver(successor.name(), why))
-        .or(
-            () ->
-                waits(
-                    "Waiting for another member to become primary",
-                    leads
-                        ? why
-                            + "; no other member can be elected without an arbiter, which does not vote against a primary that answers"
-                        : why));
+        .or(() ->
+            waits(
+                "Waiting for another member to become primary",
+                leads
+                    ? why
+                        + "; no other member can be elected without an arbiter, which does not vote against a primary that answers"
+                    : why));
   }
 
   private static Decision failOver(String name, String why) {
@@ -292,15 +287,14 @@ public final class StallRecovery {
                 new PrimaryView(snapshot, set, own, policy), StallRecovery::isOwnCandidate);
     return working(snapshot, slow)
         .filter(others -> isDue && others.isMajority() && others.successor(0).isPresent())
-        .map(
-            _ ->
-                new Decision.Act(
-                    new Action.StepDown(),
-                    Reason.of(
-                        RULE,
-                        "Stepping down from a slow disk",
-                        "for two minutes, the journal syncs of %s took at least ten times as long as those of a majority"
-                            .formatted(snapshot.self()))));
+        .map(_ ->
+            new Decision.Act(
+                new Action.StepDown(),
+                Reason.of(
+                    RULE,
+                    "Stepping down from a slow disk",
+                    "for two minutes, the journal syncs of %s took at least ten times as long as those of a majority"
+                        .formatted(snapshot.self()))));
   }
 
   /**

@@ -66,13 +66,12 @@ record VoteTransfer(
     List<Member> receivers =
         source.stream()
             .filter(it -> !it.arbiterOnly() && !view.isRemovalOrdered(it))
-            .map(
-                member ->
-                    join.voters().stream()
-                        .filter(it -> it.host().equals(member.host()))
-                        .findFirst()
-                        .map(it -> member.with(1, it.priority()))
-                        .orElse(member))
+            .map(member ->
+                join.voters().stream()
+                    .filter(it -> it.host().equals(member.host()))
+                    .findFirst()
+                    .map(it -> member.with(1, it.priority()))
+                    .orElse(member))
             .filter(it -> it.votes() > 0)
             .toList();
     long room = receivers.size() - 1 - source.stream().filter(Member::arbiterOnly).count();
@@ -80,10 +79,9 @@ record VoteTransfer(
         join.voters().stream()
             .filter(Join.Voter::arbiter)
             .map(Join.Voter::host)
-            .filter(
-                it ->
-                    view.config().member(it).isEmpty()
-                        && !view.wanted().annotations().removals().contains(it))
+            .filter(it ->
+                view.config().member(it).isEmpty()
+                    && !view.wanted().annotations().removals().contains(it))
             .limit(view.config().horizons().isEmpty() ? Math.max(0, room) : 0)
             .toList();
     return new VoteTransfer(view, HAND_BACK, receivers, arbiters, view.podMembers());
@@ -117,13 +115,10 @@ record VoteTransfer(
         .or(this::makeElectable)
         .or(this::giveVote)
         .or(this::waitForPending)
-        .or(
-            () ->
-                donors.stream().anyMatch(view::isSelf)
-                    ? Optional.of(stepDown())
-                    : setPriorities()
-                        .or(this::addArbiter)
-                        .or(() -> takeVote("the primary has moved")));
+        .or(() ->
+            donors.stream().anyMatch(view::isSelf)
+                ? Optional.of(stepDown())
+                : setPriorities().or(this::addArbiter).or(() -> takeVote("the primary has moved")));
   }
 
   /** If a site were lost midway, an arbiter could keep a primary that acknowledges no writes. */
@@ -141,18 +136,16 @@ record VoteTransfer(
     return pending().stream()
         .filter(it -> unfitness(it).isEmpty())
         .findFirst()
-        .flatMap(
-            it ->
-                isFull()
-                    ? takeVote(
-                        "at most %d members can vote, and %s is next"
-                            .formatted(Policy.MAX_VOTERS, view.name(it)))
-                    : Optional.of(
-                        change(
-                            it.with(
-                                1, Promotion.hasArbiter(view.config()) ? 0 : interimPriority(it)),
-                            "Giving %s its vote".formatted(view.name(it)),
-                            "it is caught up")));
+        .flatMap(it ->
+            isFull()
+                ? takeVote(
+                    "at most %d members can vote, and %s is next"
+                        .formatted(Policy.MAX_VOTERS, view.name(it)))
+                : Optional.of(
+                    change(
+                        it.with(1, Promotion.hasArbiter(view.config()) ? 0 : interimPriority(it)),
+                        "Giving %s its vote".formatted(view.name(it)),
+                        "it is caught up")));
   }
 
   /**
@@ -163,12 +156,11 @@ record VoteTransfer(
         .filter(
             it -> current(it).voting() && current(it).priority() == 0 && interimPriority(it) > 0)
         .findFirst()
-        .map(
-            it ->
-                change(
-                    it.with(1, interimPriority(it)),
-                    "Making %s electable".formatted(view.name(it)),
-                    "it has its vote"));
+        .map(it ->
+            change(
+                it.with(1, interimPriority(it)),
+                "Making %s electable".formatted(view.name(it)),
+                "it has its vote"));
   }
 
   private double interimPriority(Member receiver) {
@@ -227,20 +219,18 @@ record VoteTransfer(
               .orElse("no successor is electable"));
     }
     return setPriorities()
-        .or(
-            () ->
-                fit.stream()
-                    .filter(this::hasOlderConfig)
-                    .findFirst()
-                    .map(it -> waits(view.name(it) + " has not installed the config yet")))
-        .orElseGet(
-            () ->
-                new Decision.Act(
-                    new Action.StepDown(),
-                    Reason.of(
-                        rule,
-                        "Stepping down " + view.own().self().map(view::name).orElse("the primary"),
-                        "its successors have their votes, and are caught up")));
+        .or(() ->
+            fit.stream()
+                .filter(this::hasOlderConfig)
+                .findFirst()
+                .map(it -> waits(view.name(it) + " has not installed the config yet")))
+        .orElseGet(() ->
+            new Decision.Act(
+                new Action.StepDown(),
+                Reason.of(
+                    rule,
+                    "Stepping down " + view.own().self().map(view::name).orElse("the primary"),
+                    "its successors have their votes, and are caught up")));
   }
 
   /** Such a member would lose the election, and writes would wait for the election timeout. */
@@ -249,10 +239,9 @@ record VoteTransfer(
         .pod(member.host())
         .map(pod -> view.snapshot().mongod(pod.name()))
         .or(() -> Optional.ofNullable(view.snapshot().sources().get(member.host())))
-        .filter(
-            it ->
-                it instanceof Mongod.InSet in
-                    && view.config().version().isNewerThan(in.config().version()))
+        .filter(it ->
+            it instanceof Mongod.InSet in
+                && view.config().version().isNewerThan(in.config().version()))
         .isPresent();
   }
 
@@ -286,13 +275,12 @@ record VoteTransfer(
     return arbiters.stream()
         .filter(_ -> !isFull())
         .findFirst()
-        .map(
-            host ->
-                view.reconfig(
-                    view.config().plus(List.of(Member.arbiter(view.highestId() + 1, host))),
-                    rule,
-                    "Adding %s as an arbiter".formatted(host),
-                    "it was one before the take-over"));
+        .map(host ->
+            view.reconfig(
+                view.config().plus(List.of(Member.arbiter(view.highestId() + 1, host))),
+                rule,
+                "Adding %s as an arbiter".formatted(host),
+                "it was one before the take-over"));
   }
 
   /** Unavailable members and arbiters come first, because they acknowledge no writes. */
@@ -303,15 +291,14 @@ record VoteTransfer(
             Comparator.comparing((Member it) -> !view.isWiped(it))
                 .thenComparing(view::isCounted)
                 .thenComparing(Member::arbiterOnly))
-        .map(
-            it ->
-                it.arbiterOnly()
-                    ? view.reconfig(
-                        view.config().without(it::equals),
-                        rule,
-                        "Removing the arbiter " + view.name(it),
-                        why)
-                    : change(it.with(0, 0), "Taking the vote of " + view.name(it), why));
+        .map(it ->
+            it.arbiterOnly()
+                ? view.reconfig(
+                    view.config().without(it::equals),
+                    rule,
+                    "Removing the arbiter " + view.name(it),
+                    why)
+                : change(it.with(0, 0), "Taking the vote of " + view.name(it), why));
   }
 
   private boolean isFull() {

@@ -193,9 +193,8 @@ public record SwitchPlan(
   /** The phase {@code Available} shows that the volume controller has seen a reservation. */
   private Optional<Step> reserve() {
     return onVolumes(Action.RESERVE_VOLUMES, it -> !isReserved(it))
-        .or(
-            () ->
-                onVolumes(Action.AWAIT_VOLUMES, it -> it.pvcUid().isEmpty() && !it.isAvailable()));
+        .or(() ->
+            onVolumes(Action.AWAIT_VOLUMES, it -> it.pvcUid().isEmpty() && !it.isAvailable()));
   }
 
   /** A PVC that lost its PV before the switch was reversed binds again only by its UID. */
@@ -221,15 +220,13 @@ public record SwitchPlan(
     return volumes.stream()
         .filter(it -> it.needsOwnPvc() && livePvc(it.nextPvc()).findAny().isEmpty())
         .findFirst()
-        .map(
-            volume ->
-                pvc(volume.nextPvc())
-                    .map(
-                        it ->
-                            it.isFenced()
-                                ? new Step(Action.REPLACE_PVC, List.of(volume.name()))
-                                : new Step(Action.AWAIT_PVCS, List.of(it.name())))
-                    .orElse(new Step(Action.BIND_VOLUMES, List.of(volume.name()))));
+        .map(volume ->
+            pvc(volume.nextPvc())
+                .map(it ->
+                    it.isFenced()
+                        ? new Step(Action.REPLACE_PVC, List.of(volume.name()))
+                        : new Step(Action.AWAIT_PVCS, List.of(it.name())))
+                .orElse(new Step(Action.BIND_VOLUMES, List.of(volume.name()))));
   }
 
   /** Deletes the spare PVCs that have lost their PVs, and removes the fence. */

@@ -45,11 +45,10 @@ public record ClusterPart(
   /** The pod of a member, under any of its names. */
   Optional<Pod> podOf(HostPort member) {
     return pods.stream()
-        .filter(
-            pod ->
-                pod.host().equals(member)
-                    || pod.isAt(member)
-                    || (owns(member) && (member.host() + ".").startsWith(pod.name() + ".")))
+        .filter(pod ->
+            pod.host().equals(member)
+                || pod.isAt(member)
+                || (owns(member) && (member.host() + ".").startsWith(pod.name() + ".")))
         .findFirst();
   }
 
@@ -60,10 +59,9 @@ public record ClusterPart(
 
   Stream<HostPort> externalAddresses() {
     return statefulSet.annotations().external().flatMap(ExternalAccess::pattern).stream()
-        .flatMap(
-            pattern ->
-                IntStream.range(0, hosts.size())
-                    .mapToObj(i -> pattern.address(statefulSet.firstOrdinal() + i))
-                    .flatMap(Optional::stream));
+        .flatMap(pattern ->
+            IntStream.range(0, hosts.size())
+                .mapToObj(i -> pattern.address(statefulSet.firstOrdinal() + i))
+                .flatMap(Optional::stream));
   }
 }

@@ -94,16 +94,15 @@ public final class ClusterReconciler {
     return BY_URGENCY.stream()
         .flatMap(kind -> all.stream().filter(kind::isInstance))
         .findFirst()
-        .orElseGet(
-            () ->
-                catalog.shards().isEmpty()
-                    ? absent(layout, "shards")
-                    : new ClusterDecision.Converged(
-                        "cluster-converged",
-                        "nothing to do",
-                        "the cluster has "
-                            + Plural.of(catalog.shards().size(), "shard")
-                            + ", as wanted"));
+        .orElseGet(() ->
+            catalog.shards().isEmpty()
+                ? absent(layout, "shards")
+                : new ClusterDecision.Converged(
+                    "cluster-converged",
+                    "nothing to do",
+                    "the cluster has "
+                        + Plural.of(catalog.shards().size(), "shard")
+                        + ", as wanted"));
   }
 
   private static ClusterDecision ofPart(
@@ -113,10 +112,8 @@ public final class ClusterReconciler {
         catalog
             .shardOf(part)
             .map(shard -> new ShardDrain(layout, catalog, part, shard).decide())
-            .orElseGet(
-                () ->
-                    new ShardAddition(layout, catalog, part)
-                        .decide(snapshot.candidate(part.name())));
+            .orElseGet(() ->
+                new ShardAddition(layout, catalog, part).decide(snapshot.candidate(part.name())));
     return decision instanceof ClusterDecision.Act act ? unlessHeld(layout, part, act) : decision;
   }
 

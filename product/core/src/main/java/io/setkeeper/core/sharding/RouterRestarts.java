@@ -146,30 +146,27 @@ public record RouterRestarts(Map<Wait, Period> waits, Map<String, Series> restar
   private Map<Wait, Period> waitsAfter(Map<String, RouterPools> answers, Instant now) {
     Map<Wait, Period> next = new HashMap<>(waits);
     next.values().removeIf(it -> now.isAfter(it.last().plus(GAP)));
-    answers.forEach(
-        (router, pools) -> {
-          List<HostPort> members = pools.stuckOn();
-          next.keySet()
-              .removeIf(it -> it.router().equals(router) && !members.contains(it.member()));
-          for (HostPort member : members) {
-            next.merge(
-                new Wait(router, member),
-                new Period(now, now),
-                (before, _) -> new Period(before.first(), now));
-          }
-        });
+    answers.forEach((router, pools) -> {
+      List<HostPort> members = pools.stuckOn();
+      next.keySet().removeIf(it -> it.router().equals(router) && !members.contains(it.member()));
+      for (HostPort member : members) {
+        next.merge(
+            new Wait(router, member),
+            new Period(now, now),
+            (before, _) -> new Period(before.first(), now));
+      }
+    });
     return next;
   }
 
   private Map<String, Series> restartsAfter(Map<String, RouterPools> answers, Instant now) {
     Map<String, Series> next = new HashMap<>(restarts);
     next.values().removeIf(it -> now.isAfter(it.last().plus(RESET)));
-    answers.forEach(
-        (router, pools) -> {
-          if (pools.stuckOn().isEmpty()) {
-            next.computeIfPresent(router, (_, it) -> new Series(it.count(), it.last(), true));
-          }
-        });
+    answers.forEach((router, pools) -> {
+      if (pools.stuckOn().isEmpty()) {
+        next.computeIfPresent(router, (_, it) -> new Series(it.count(), it.last(), true));
+      }
+    });
     return next;
   }
 
@@ -180,13 +177,12 @@ public record RouterRestarts(Map<Wait, Period> waits, Map<String, Series> restar
         .filter(it -> hasLasted(it.getValue(), layout.isShuttingDown(it.getKey().member())))
         .map(it -> layout.nameOf(it.getKey().member()))
         .min(String::compareTo)
-        .map(
-            member ->
-                Reason.of(
-                    "restart-router",
-                    "restart the router " + router.name(),
-                    "its operations hang on %s, which is unavailable, although that replica set has a primary"
-                        .formatted(member)));
+        .map(member ->
+            Reason.of(
+                "restart-router",
+                "restart the router " + router.name(),
+                "its operations hang on %s, which is unavailable, although that replica set has a primary"
+                    .formatted(member)));
   }
 
   private static boolean hasLasted(Period period, boolean isShuttingDown) {

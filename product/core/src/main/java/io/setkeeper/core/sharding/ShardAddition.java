@@ -87,14 +87,13 @@ record ShardAddition(ClusterLayout layout, Catalog.Known catalog, ClusterPart pa
     return layout.parts(ClusterRole.SHARD).stream()
         .filter(other -> other.orders().directClients() && !other.name().equals(part.name()))
         .findFirst()
-        .map(
-            other ->
-                refuse(
-                    DIRECT,
-                    "a second shard would break the clients that connect to %s directly"
-                        .formatted(other.name()),
-                    "move them to the routers, then run setkeeper shard statefulset/%s --finish -n %s"
-                        .formatted(other.name(), other.statefulSet().namespace())));
+        .map(other ->
+            refuse(
+                DIRECT,
+                "a second shard would break the clients that connect to %s directly"
+                    .formatted(other.name()),
+                "move them to the routers, then run setkeeper shard statefulset/%s --finish -n %s"
+                    .formatted(other.name(), other.statefulSet().namespace())));
   }
 
   private Optional<String> lack(Candidate.New set) {
@@ -103,14 +102,12 @@ record ShardAddition(ClusterLayout layout, Catalog.Known catalog, ClusterPart pa
           "it has no user yet; its sidecar creates one from MONGODB_USERNAME and MONGODB_PASSWORD");
     }
     return ConvergedSet.lack(part.statefulSet(), part.pods(), set.primary())
-        .or(
-            () ->
-                set.withoutRole().stream()
-                    .findFirst()
-                    .map(
-                        pod ->
-                            "the mongod of %s does not report --shardsvr; every member needs that option"
-                                .formatted(pod)));
+        .or(() ->
+            set.withoutRole().stream()
+                .findFirst()
+                .map(pod ->
+                    "the mongod of %s does not report --shardsvr; every member needs that option"
+                        .formatted(pod)));
   }
 
   /** MongoDB refuses a seed that {@code hello} does not list. */

@@ -50,15 +50,13 @@ public record ShardDrain(
     ClusterLayout layout = snapshot.layout();
     return snapshot
         .known()
-        .flatMap(
-            catalog ->
-                layout
-                    .part(statefulSet)
-                    .flatMap(
-                        part ->
-                            catalog
-                                .shardOf(part)
-                                .map(shard -> new ShardDrain(layout, catalog, part, shard))))
+        .flatMap(catalog ->
+            layout
+                .part(statefulSet)
+                .flatMap(part ->
+                    catalog
+                        .shardOf(part)
+                        .map(shard -> new ShardDrain(layout, catalog, part, shard))))
         .flatMap(it -> it.obstacle())
         .map(it -> it.cause() + "; " + it.remedy());
   }
@@ -97,12 +95,11 @@ public record ShardDrain(
     }
     return recipients()
         .missingZone(shard)
-        .map(
-            zone ->
-                SHARD_CHANGE_REFUSED.error(
-                    "no shard that stays is in its zone " + zone,
-                    "run on a router: sh.addShardToZone(\"%s\", \"%s\")"
-                        .formatted(recipients().shards().getFirst().name(), zone)));
+        .map(zone ->
+            SHARD_CHANGE_REFUSED.error(
+                "no shard that stays is in its zone " + zone,
+                "run on a router: sh.addShardToZone(\"%s\", \"%s\")"
+                    .formatted(recipients().shards().getFirst().name(), zone)));
   }
 
   ClusterDecision decide() {

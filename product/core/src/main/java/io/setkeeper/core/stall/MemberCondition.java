@@ -103,10 +103,9 @@ public record MemberCondition(Kind kind, Instant since) {
       return Arrays.stream(Kind.values())
           .filter(kind -> text.startsWith(kind.label() + SINCE))
           .findFirst()
-          .map(
-              kind ->
-                  new MemberCondition(
-                      kind, Instant.parse(text.substring((kind.label() + SINCE).length()))));
+          .map(kind ->
+              new MemberCondition(
+                  kind, Instant.parse(text.substring((kind.label() + SINCE).length()))));
     } catch (DateTimeParseException _) {
       return Optional.empty();
     }

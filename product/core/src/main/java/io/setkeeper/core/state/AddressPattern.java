@@ -126,14 +126,13 @@ public record AddressPattern(String text) {
   private static String filled(String text, int ordinal) {
     return PLACEHOLDER
         .matcher(text)
-        .replaceAll(
-            it ->
-                Integer.toString(
-                    ordinal
-                        + Stream.of(it.group(1), it.group(2))
-                            .filter(Objects::nonNull)
-                            .mapToInt(Integer::parseInt)
-                            .sum()));
+        .replaceAll(it ->
+            Integer.toString(
+                ordinal
+                    + Stream.of(it.group(1), it.group(2))
+                        .filter(Objects::nonNull)
+                        .mapToInt(Integer::parseInt)
+                        .sum()));
   }
 
   /** Whether it lists the addresses one by one. */
@@ -158,11 +157,8 @@ public record AddressPattern(String text) {
    */
   public OptionalInt ordinalOf(HostPort address, int firstOrdinal) {
     return candidates(address.toString())
-        .filter(
-            it ->
-                it >= 0
-                    && it < firstOrdinal + MOST_MEMBERS
-                    && address(it).equals(Optional.of(address)))
+        .filter(it ->
+            it >= 0 && it < firstOrdinal + MOST_MEMBERS && address(it).equals(Optional.of(address)))
         .findFirst();
   }
 

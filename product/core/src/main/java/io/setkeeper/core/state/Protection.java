@@ -24,16 +24,13 @@ public record Protection(boolean requiresAuth, boolean tls, Set<String> names) {
     Optional<String> name =
         addresses.stream().map(HostPort::host).filter(it -> !covers(it)).sorted().findFirst();
     return lack()
-        .map(
-            it ->
-                "%s %s, and external access requires both TLS and authentication; run %s"
-                    .formatted(pod, it.cause(), it.remedy()))
-        .or(
-            () ->
-                name.map(
-                    it ->
-                        "the certificate of %s lacks the name %s; issue one with that name: setkeeper rotate certificates"
-                            .formatted(pod, it)));
+        .map(it ->
+            "%s %s, and external access requires both TLS and authentication; run %s"
+                .formatted(pod, it.cause(), it.remedy()))
+        .or(() ->
+            name.map(it ->
+                "the certificate of %s lacks the name %s; issue one with that name: setkeeper rotate certificates"
+                    .formatted(pod, it)));
   }
 
   /** What it lacks of TLS and enforced authentication; empty if it has both. */

@@ -85,11 +85,10 @@ public record Snapshot(
     for (Pod pod : pods) {
       if (pod.isStalled()) {
         marked = new HashMap<>(marked);
-        marked.replaceAll(
-            (_, answer) ->
-                answer instanceof Mongod.InSet in
-                    ? in.withStalled(it -> it.host().equals(pod.host()) || pod.isAt(it.host()))
-                    : answer);
+        marked.replaceAll((_, answer) ->
+            answer instanceof Mongod.InSet in
+                ? in.withStalled(it -> it.host().equals(pod.host()) || pod.isAt(it.host()))
+                : answer);
       }
     }
     return Map.copyOf(marked);

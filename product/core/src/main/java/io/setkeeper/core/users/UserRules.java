@@ -31,15 +31,14 @@ record UserRules(UsersView.Known view) {
     List<UserStatus> all = new ArrayList<>();
     view.declared().forEach(it -> all.add(of(it)));
     view.unusable()
-        .forEach(
-            it ->
-                all.add(
-                    new UserStatus(
-                        Optional.empty(),
-                        Optional.of(it.secret()),
-                        State.PROBLEM,
-                        it.why(),
-                        Optional.empty())));
+        .forEach(it ->
+            all.add(
+                new UserStatus(
+                    Optional.empty(),
+                    Optional.of(it.secret()),
+                    State.PROBLEM,
+                    it.why(),
+                    Optional.empty())));
     for (Stored stored : view.stored()) {
       stored
           .secret()
@@ -163,18 +162,16 @@ record UserRules(UsersView.Known view) {
               .formatted(annotation, stored.order()));
     }
     return stillNeeded(principal, secret)
-        .map(
-            why ->
-                UserStatus.named(
-                    principal,
-                    secret,
-                    State.UNDECLARED,
-                    "the request to drop it is postponed, because " + why))
-        .orElseGet(
-            () ->
-                due(
-                    new UserChange(UserChange.Type.DROP, principal, secret),
-                    annotation + " requests it, and no Secret declares it"));
+        .map(why ->
+            UserStatus.named(
+                principal,
+                secret,
+                State.UNDECLARED,
+                "the request to drop it is postponed, because " + why))
+        .orElseGet(() ->
+            due(
+                new UserChange(UserChange.Type.DROP, principal, secret),
+                annotation + " requests it, and no Secret declares it"));
   }
 
   private Optional<String> stillNeeded(Principal principal, String secret) {
@@ -206,12 +203,11 @@ record UserRules(UsersView.Known view) {
     }
     view.stored().stream()
         .filter(it -> orders.contains(it.order()) && isDeclared(it.principal()))
-        .forEach(
-            it ->
-                faults.add(
-                    ("%s is not dropped, because a Secret declares it. Remove the declaration, or"
-                            + " the request in %s")
-                        .formatted(it.principal().described(), kind.droppedBy())));
+        .forEach(it ->
+            faults.add(
+                ("%s is not dropped, because a Secret declares it. Remove the declaration, or"
+                        + " the request in %s")
+                    .formatted(it.principal().described(), kind.droppedBy())));
     return faults.stream();
   }
 

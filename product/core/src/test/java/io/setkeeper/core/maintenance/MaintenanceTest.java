@@ -291,10 +291,9 @@ class MaintenanceTest {
 
   private static List<StepReason> decide(MaintenanceState state) {
     return Maintenance.decide(state, NOW).stream()
-        .filter(
-            it ->
-                !(it instanceof MaintenanceTask.Report report
-                    && report.level() == MaintenanceTask.Level.INFO))
+        .filter(it ->
+            !(it instanceof MaintenanceTask.Report report
+                && report.level() == MaintenanceTask.Level.INFO))
         .map(MaintenanceTask::why)
         .toList();
   }

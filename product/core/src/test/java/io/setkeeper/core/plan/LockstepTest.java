@@ -40,10 +40,9 @@ class LockstepTest {
     while (history.size() < 30) {
       List<Lockstep.Part<S>> parts =
           IntStream.range(0, marks.size())
-              .mapToObj(
-                  i ->
-                      new Lockstep.Part<>(
-                          state(i), left.apply(i), SecretRotation.next(state(i), left.apply(i))))
+              .mapToObj(i ->
+                  new Lockstep.Part<>(
+                      state(i), left.apply(i), SecretRotation.next(state(i), left.apply(i))))
               .toList();
       int turn = order.next(parts);
       if (parts.get(turn).next() instanceof Next.Do<S>(S step)) {

@@ -37,56 +37,53 @@ class TlsTransitionTest {
   private static void everybodyReachesEverybody(List<TlsUse> all, TlsUse template) {
     List<TlsUse> pods = all.stream().distinct().toList();
     assertThat(pods)
-        .allSatisfy(
-            to -> {
-              assertThat(pods).allMatch(from -> accepts(to.mode(), sends(from.mode())));
-              assertThat(pods).allMatch(from -> accepts(to.mode(), from.sidecars()));
-              assertThat(accepts(to.mode(), template.sidecars())).as("a reader outside").isTrue();
-            });
+        .allSatisfy(to -> {
+          assertThat(pods).allMatch(from -> accepts(to.mode(), sends(from.mode())));
+          assertThat(pods).allMatch(from -> accepts(to.mode(), from.sidecars()));
+          assertThat(accepts(to.mode(), template.sidecars())).as("a reader outside").isTrue();
+        });
   }
 
   @Test
   void everybodyReachesEverybodyWhileAnyStepReplacesThePods() {
-    Property.enumerate(
-        any -> {
-          TlsUse now = any.oneOf(WORKING);
-          TlsMode target = any.oneOf(TlsMode.class);
-          List<Boolean> replaced = any.list(1, 7, Any::flag);
-          TlsUse before = now;
-          for (TlsUse step : TlsTransition.steps(now, target)) {
-            TlsUse old = before;
-            everybodyReachesEverybody(
-                replaced.stream().map(isNew -> isNew ? step : old).toList(), step);
-            before = step;
-          }
-          assertThat(before).isEqualTo(TlsUse.of(target));
-        });
+    Property.enumerate(any -> {
+      TlsUse now = any.oneOf(WORKING);
+      TlsMode target = any.oneOf(TlsMode.class);
+      List<Boolean> replaced = any.list(1, 7, Any::flag);
+      TlsUse before = now;
+      for (TlsUse step : TlsTransition.steps(now, target)) {
+        TlsUse old = before;
+        everybodyReachesEverybody(
+            replaced.stream().map(isNew -> isNew ? step : old).toList(), step);
+        before = step;
+      }
+      assertThat(before).isEqualTo(TlsUse.of(target));
+    });
   }
 
   @Test
   void anyStepCanBeTakenBackInItsMiddle() {
-    Property.enumerate(
-        any -> {
-          TlsUse now = any.oneOf(WORKING);
-          TlsMode target = any.oneOf(TlsMode.class);
-          TlsMode other = any.oneOf(TlsMode.class);
-          List<Boolean> replaced = any.list(1, 7, Any::flag);
-          TlsUse before = now;
-          for (TlsUse step : TlsTransition.steps(now, target)) {
-            TlsUse old = before;
-            List<TlsUse> pods = replaced.stream().map(isNew -> isNew ? step : old).toList();
-            List<TlsUse> present = Stream.concat(pods.stream(), Stream.of(step)).toList();
+    Property.enumerate(any -> {
+      TlsUse now = any.oneOf(WORKING);
+      TlsMode target = any.oneOf(TlsMode.class);
+      TlsMode other = any.oneOf(TlsMode.class);
+      List<Boolean> replaced = any.list(1, 7, Any::flag);
+      TlsUse before = now;
+      for (TlsUse step : TlsTransition.steps(now, target)) {
+        TlsUse old = before;
+        List<TlsUse> pods = replaced.stream().map(isNew -> isNew ? step : old).toList();
+        List<TlsUse> present = Stream.concat(pods.stream(), Stream.of(step)).toList();
 
-            TlsUse back = TlsTransition.during(present, other);
+        TlsUse back = TlsTransition.during(present, other);
 
-            for (int i = 0; i < pods.size(); i++) {
-              List<TlsUse> mixed = new ArrayList<>(pods);
-              Collections.fill(mixed.subList(i, mixed.size()), back);
-              everybodyReachesEverybody(mixed, back);
-            }
-            before = step;
-          }
-        });
+        for (int i = 0; i < pods.size(); i++) {
+          List<TlsUse> mixed = new ArrayList<>(pods);
+          Collections.fill(mixed.subList(i, mixed.size()), back);
+          everybodyReachesEverybody(mixed, back);
+        }
+        before = step;
+      }
+    });
   }
 
   @Test

@@ -187,18 +187,17 @@ final class JoinWorld {
     }
     return config
         .member(host)
-        .<Mongod>map(
-            it ->
-                new Mongod.InSet(
-                    it.id(),
-                    state(it),
-                    it.id() == primary,
-                    term,
-                    config,
-                    it.id() == primary,
-                    config.members().stream().map(this::peer).toList(),
-                    Mongod.InSet.DEFAULT_HEARTBEAT_INTERVAL,
-                    writeConcernSet))
+        .<Mongod>map(it ->
+            new Mongod.InSet(
+                it.id(),
+                state(it),
+                it.id() == primary,
+                term,
+                config,
+                it.id() == primary,
+                config.members().stream().map(this::peer).toList(),
+                Mongod.InSet.DEFAULT_HEARTBEAT_INTERVAL,
+                writeConcernSet))
         .orElseGet(() -> new Mongod.Uninitiated(true, Optional.empty()));
   }
 

@@ -72,12 +72,11 @@ public final class Safety {
                     assertThat(own.writable()).isTrue();
                     assertThat(own.config().members())
                         .as("another member is electable")
-                        .anyMatch(
-                            m ->
-                                m.id() != own.selfId()
-                                    && m.voting()
-                                    && m.priority() > 0
-                                    && isHealthy(own, m));
+                        .anyMatch(m ->
+                            m.id() != own.selfId()
+                                && m.voting()
+                                && m.priority() > 0
+                                && isHealthy(own, m));
                   });
       case Action.TakeLease lease -> {}
       case Action.Freeze freeze -> {}

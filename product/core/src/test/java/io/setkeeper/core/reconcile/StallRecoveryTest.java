@@ -473,11 +473,10 @@ class StallRecoveryTest {
     return snapshot
         .withPods(
             snapshot.pods().stream()
-                .map(
-                    it ->
-                        it.withMongod(container)
-                            .withDiskFailovers(it.ordinal() == 2 ? published : DiskFailovers.NONE)
-                            .withCondition(Optional.ofNullable(conditions.get(it.name()))))
+                .map(it ->
+                    it.withMongod(container)
+                        .withDiskFailovers(it.ordinal() == 2 ? published : DiskFailovers.NONE)
+                        .withCondition(Optional.ofNullable(conditions.get(it.name()))))
                 .toList())
         .withJournalSyncs(syncs);
   }

@@ -66,15 +66,15 @@ class ExternalAccessTest {
       delimiter = '|',
       textBlock =
           """
-      db-{ordinal}.example.org      | db-12.example.org | 12
-      db{ordinal}0.example.org      | db10.example.org  | 1
-      db-{ordinal}.example.org      | db-1.example.com  | -1
-      192.0.2.7:{30000+ordinal}     | 192.0.2.7:30002   | 2
-      192.0.2.7:{30000+ordinal}     | 192.0.2.7:27017   | -1
-          192.0.2.7:{30000+ordinal}     | 192.0.2.7:50505   | -1
-      192.0.2.{10+ordinal}          | 192.0.2.11        | 1
-      a.example.org,,c.example.org  | c.example.org     | 2
-      """)
+          db-{ordinal}.example.org      | db-12.example.org | 12
+          db{ordinal}0.example.org      | db10.example.org  | 1
+          db-{ordinal}.example.org      | db-1.example.com  | -1
+          192.0.2.7:{30000+ordinal}     | 192.0.2.7:30002   | 2
+          192.0.2.7:{30000+ordinal}     | 192.0.2.7:27017   | -1
+              192.0.2.7:{30000+ordinal}     | 192.0.2.7:50505   | -1
+          192.0.2.{10+ordinal}          | 192.0.2.11        | 1
+          a.example.org,,c.example.org  | c.example.org     | 2
+          """)
   void aRoutableNameLeadsBackToItsOrdinal(String pattern, String host, int ordinal) {
     assertThat(
             AddressPattern.parseMemberNames(pattern).ordinalOf(HostPort.parse(host), 0).orElse(-1))

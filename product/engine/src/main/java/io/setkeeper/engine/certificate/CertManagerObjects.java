@@ -40,10 +40,8 @@ final class CertManagerObjects {
     ObjectNode spec = Json.with(certificate, "spec").put("commonName", names.statefulSet());
     names
         .hosts()
-        .forEach(
-            it ->
-                Json.list(spec, AddressPattern.isIpAddress(it) ? "ipAddresses" : "dnsNames")
-                    .add(it));
+        .forEach(it ->
+            Json.list(spec, AddressPattern.isIpAddress(it) ? "ipAddresses" : "dnsNames").add(it));
     spec.putArray("usages")
         .add("digital signature")
         .add("key encipherment")

@@ -198,11 +198,9 @@ public record CertificateIssuance(
       if (!(source instanceof CertificateSource.Issuer(String kind, String name))) {
         return Optional.empty();
       }
-      return Kube.ifAllowed(
-          () ->
-              find(kind, name)
-                  .orElseThrow(
-                      () -> new BlockedException(IssuanceReason.NO_ISSUER.with(kind, name))));
+      return Kube.ifAllowed(() ->
+          find(kind, name)
+              .orElseThrow(() -> new BlockedException(IssuanceReason.NO_ISSUER.with(kind, name))));
     }
 
     /** Whether a Certificate is known to exist. */

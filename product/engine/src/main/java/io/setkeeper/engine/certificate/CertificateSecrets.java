@@ -120,10 +120,8 @@ public final class CertificateSecrets {
   private static void fill(ObjectNode secret, Map<String, String> entries) {
     ObjectNode data = secret.putObject("data");
     new TreeMap<>(entries)
-        .forEach(
-            (key, text) ->
-                data.put(
-                    key,
-                    Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8))));
+        .forEach((key, text) ->
+            data.put(
+                key, Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8))));
   }
 }

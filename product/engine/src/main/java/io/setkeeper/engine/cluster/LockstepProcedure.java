@@ -108,9 +108,8 @@ public final class LockstepProcedure implements SetProcedure {
           UnmanagedParts others =
               registry
                   .map(client::unmanaged)
-                  .orElseGet(
-                      () ->
-                          client.unmanaged(client.client(target.parts().getFirst().set()).read()));
+                  .orElseGet(() ->
+                      client.unmanaged(client.client(target.parts().getFirst().set()).read()));
           registry = Optional.of(others.registry());
           return others.all();
         }
@@ -229,14 +228,13 @@ public final class LockstepProcedure implements SetProcedure {
   private static <T> List<StepReason> merge(
       Map<Part, T> results, Function<T, List<StepReason>> reasons) {
     Set<StepReason> merged = new LinkedHashSet<>();
-    results.forEach(
-        (part, result) -> {
-          for (StepReason reason : reasons.apply(result)) {
-            boolean isCommon =
-                results.values().stream().map(reasons).allMatch(it -> it.contains(reason));
-            merged.add(isCommon ? reason : part.set().about(reason));
-          }
-        });
+    results.forEach((part, result) -> {
+      for (StepReason reason : reasons.apply(result)) {
+        boolean isCommon =
+            results.values().stream().map(reasons).allMatch(it -> it.contains(reason));
+        merged.add(isCommon ? reason : part.set().about(reason));
+      }
+    });
     return new ArrayList<>(merged);
   }
 

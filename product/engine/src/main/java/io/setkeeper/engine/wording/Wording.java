@@ -88,13 +88,11 @@ public record Wording(RuntimeTarget runtime, MongoSet set, Optional<String> clus
   public static Optional<ObstacleCode> code(StepReason reason) {
     return property(reason, ".code")
         .map(ObstacleCode::ofLabel)
-        .or(
-            () ->
-                reason.facts().values().stream()
-                    .flatMap(
-                        it ->
-                            it instanceof StepReason inner ? code(inner).stream() : Stream.empty())
-                    .findFirst());
+        .or(() ->
+            reason.facts().values().stream()
+                .flatMap(
+                    it -> it instanceof StepReason inner ? code(inner).stream() : Stream.empty())
+                .findFirst());
   }
 
   public Optional<String> remedy(StepReason reason) {

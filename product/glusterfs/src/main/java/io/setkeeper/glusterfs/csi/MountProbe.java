@@ -56,21 +56,20 @@ final class MountProbe {
     Thread.ofPlatform()
         .daemon()
         .name("probe of " + path)
-        .start(
-            () -> {
-              try {
-                var _ = Files.readAttributes(path, BasicFileAttributes.class);
-                answer.complete(Answer.ALIVE);
-              } catch (IOException e) {
-                if (String.valueOf(e.getMessage()).contains(DEAD)) {
-                  answer.complete(Answer.DEAD);
-                } else {
-                  answer.completeExceptionally(e);
-                }
-              } finally {
-                questions.remove(path);
-              }
-            });
+        .start(() -> {
+          try {
+            var _ = Files.readAttributes(path, BasicFileAttributes.class);
+            answer.complete(Answer.ALIVE);
+          } catch (IOException e) {
+            if (String.valueOf(e.getMessage()).contains(DEAD)) {
+              answer.complete(Answer.DEAD);
+            } else {
+              answer.completeExceptionally(e);
+            }
+          } finally {
+            questions.remove(path);
+          }
+        });
     return answer;
   }
 }

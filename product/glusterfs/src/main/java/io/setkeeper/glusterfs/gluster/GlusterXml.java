@@ -51,28 +51,26 @@ record GlusterXml(Element root) {
   /** The machines in the answer to {@code pool list}. */
   List<Peer> peers() {
     return all(root, "peer").stream()
-        .map(
-            peer -> {
-              String host = text(peer, "hostname");
-              return new Peer(
-                  text(peer, "uuid"),
-                  host,
-                  text(peer, "connected").equals("1"),
-                  host.equals("localhost"));
-            })
+        .map(peer -> {
+          String host = text(peer, "hostname");
+          return new Peer(
+              text(peer, "uuid"),
+              host,
+              text(peer, "connected").equals("1"),
+              host.equals("localhost"));
+        })
         .toList();
   }
 
   /** The volumes in the answer to {@code volume info}. */
   List<VolumeInfo> volumes() {
     return all(root, "volume").stream()
-        .map(
-            volume ->
-                new VolumeInfo(
-                    text(volume, "name"),
-                    status(text(volume, "status")),
-                    all(volume, "brick").stream().map(GlusterXml::brick).toList(),
-                    options(volume)))
+        .map(volume ->
+            new VolumeInfo(
+                text(volume, "name"),
+                status(text(volume, "status")),
+                all(volume, "brick").stream().map(GlusterXml::brick).toList(),
+                options(volume)))
         .toList();
   }
 

@@ -164,11 +164,10 @@ public final class Provisioner implements AutoCloseable {
   private <T extends HasMetadata> SharedIndexInformer<T> informer(
       String resource, Informable<T> what) {
     return what.runnableInformer(0)
-        .exceptionHandler(
-            (_, e) -> {
-              LOG.warn("Can't watch {}, trying again: {}", resource, e.getMessage());
-              return true;
-            })
+        .exceptionHandler((_, e) -> {
+          LOG.warn("Can't watch {}, trying again: {}", resource, e.getMessage());
+          return true;
+        })
         .addEventHandler(
             new ResourceEventHandler<>() {
               @Override

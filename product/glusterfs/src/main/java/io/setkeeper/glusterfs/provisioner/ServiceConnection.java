@@ -80,12 +80,10 @@ record ServiceConnection(HttpClient http, URI address, Optional<ServiceAuth.Key>
             .timeout(TIMEOUT)
             .header("Content-Type", "application/json")
             .method(method, body);
-    credentials.ifPresent(
-        key ->
-            request.header(
-                "Authorization",
-                RequestToken.header(
-                    key.user(), key.key(), method, target.getPath(), Instant.now())));
+    credentials.ifPresent(key ->
+        request.header(
+            "Authorization",
+            RequestToken.header(key.user(), key.key(), method, target.getPath(), Instant.now())));
     try {
       HttpResponse<String> answer =
           http.send(request.build(), HttpResponse.BodyHandlers.ofString());

@@ -164,11 +164,10 @@ record TaskRunner(KubernetesClient client, HttpClient http, Duration timeout) {
     private String key(String namespace, String name) throws VolumeFailure {
       Secret secret =
           Optional.ofNullable(client.secrets().inNamespace(namespace).withName(name).get())
-              .orElseThrow(
-                  () ->
-                      new VolumeFailure(
-                          "Secret %s/%s, which the StorageClass names, does not exist: create it"
-                              .formatted(namespace, name)));
+              .orElseThrow(() ->
+                  new VolumeFailure(
+                      "Secret %s/%s, which the StorageClass names, does not exist: create it"
+                          .formatted(namespace, name)));
       if (!TYPE.equals(secret.getType())) {
         throw new VolumeFailure(
             "Secret %s/%s has the type %s, and must have %s: create it again with --type=%s"
@@ -178,11 +177,9 @@ record TaskRunner(KubernetesClient client, HttpClient http, Duration timeout) {
       return Optional.ofNullable(data.get(KEY))
           .or(() -> data.values().stream().findFirst())
           .map(value -> new String(Base64.getDecoder().decode(value), StandardCharsets.UTF_8))
-          .orElseThrow(
-              () ->
-                  new VolumeFailure(
-                      "Secret %s/%s is empty: give it the entry '%s'"
-                          .formatted(namespace, name, KEY)));
+          .orElseThrow(() ->
+              new VolumeFailure(
+                  "Secret %s/%s is empty: give it the entry '%s'".formatted(namespace, name, KEY)));
     }
   }
 }

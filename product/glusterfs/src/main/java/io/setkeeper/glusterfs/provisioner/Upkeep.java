@@ -95,11 +95,10 @@ final class Upkeep {
     StorageClass storageClass =
         observed
             .storageClass(name)
-            .orElseThrow(
-                () ->
-                    new VolumeFailure(
-                        "StorageClass %s, which names the volume service, is gone: create it again"
-                            .formatted(name)));
+            .orElseThrow(() ->
+                new VolumeFailure(
+                    "StorageClass %s, which names the volume service, is gone: create it again"
+                        .formatted(name)));
     ClassParameters parameters = ProvisioningRule.parameters(storageClass);
     return new Task.ServiceAccess(parameters.service(), parameters.credentials());
   }

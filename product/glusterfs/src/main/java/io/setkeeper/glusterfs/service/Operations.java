@@ -88,10 +88,9 @@ final class Operations implements AutoCloseable {
 
   /** Runs work that nobody waits for, before the operations that start later. */
   void tidy(Work work) {
-    worker.execute(
-        () ->
-            failure(work)
-                .ifPresent(reason -> LOG.warn("Unfinished volumes are removed later: {}", reason)));
+    worker.execute(() ->
+        failure(work)
+            .ifPresent(reason -> LOG.warn("Unfinished volumes are removed later: {}", reason)));
   }
 
   private void run(QueuedOperation operation, Work work) {

@@ -32,11 +32,10 @@ record PoolReader(Gluster gluster, InetAddress address, Path bricks) {
   /** Gluster calls this machine localhost, which means another one to everybody else. */
   List<Peer> peers() throws GlusterFailure, InterruptedException {
     return gluster.peers().stream()
-        .map(
-            peer ->
-                peer.local()
-                    ? new Peer(peer.id(), address.getHostAddress(), peer.connected(), true)
-                    : peer)
+        .map(peer ->
+            peer.local()
+                ? new Peer(peer.id(), address.getHostAddress(), peer.connected(), true)
+                : peer)
         .toList();
   }
 }

@@ -29,9 +29,8 @@ public final class TokenCheck {
   /** Says what is wrong with a request's token; empty if it is valid. */
   public Optional<String> fault(Optional<String> header, String method, String path, Instant now) {
     if (header
-        .filter(
-            text ->
-                text.regionMatches(true, 0, RequestToken.SCHEME, 0, RequestToken.SCHEME.length()))
+        .filter(text ->
+            text.regionMatches(true, 0, RequestToken.SCHEME, 0, RequestToken.SCHEME.length()))
         .isEmpty()) {
       return Optional.of("the request has no token");
     }

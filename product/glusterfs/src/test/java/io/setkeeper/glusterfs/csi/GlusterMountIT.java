@@ -55,51 +55,46 @@ class GlusterMountIT {
 
   @Test
   void aMountOutlivesTheDriverAndTheNextDriverUnmountsIt() throws IOException {
-    withDriver(
-        client -> {
-          var _ = client.node().nodePublishVolume(request());
-          Files.writeString(host.file(target + "/file"), "written through the first driver");
-        });
+    withDriver(client -> {
+      var _ = client.node().nodePublishVolume(request());
+      Files.writeString(host.file(target + "/file"), "written through the first driver");
+    });
     assertThat(host.file(target + "/file")).hasContent("written through the first driver");
     List<ProcessHandle> clients = host.others();
     assertThat(clients).hasSize(1);
-    withDriver(
-        client -> {
-          var _ = client.node().nodePublishVolume(request());
-          assertThat(host.others()).isEqualTo(clients);
-          var _ = client.node().nodeUnpublishVolume(Requests.unpublish(target));
-        });
+    withDriver(client -> {
+      var _ = client.node().nodePublishVolume(request());
+      assertThat(host.others()).isEqualTo(clients);
+      var _ = client.node().nodeUnpublishVolume(Requests.unpublish(target));
+    });
     assertThat(host.file(target)).doesNotExist();
     await().atMost(Duration.ofMinutes(5)).until(() -> host.others().isEmpty());
   }
 
   @Test
   void aVolumeWhoseClientHasDiedIsMountedAgain() throws IOException {
-    withDriver(
-        client -> {
-          var _ = client.node().nodePublishVolume(request());
-          Files.writeString(host.file(target + "/file"), "precious");
-          host.others().forEach(ProcessHandle::destroyForcibly);
-          await().atMost(Duration.ofMinutes(5)).until(() -> host.others().isEmpty());
+    withDriver(client -> {
+      var _ = client.node().nodePublishVolume(request());
+      Files.writeString(host.file(target + "/file"), "precious");
+      host.others().forEach(ProcessHandle::destroyForcibly);
+      await().atMost(Duration.ofMinutes(5)).until(() -> host.others().isEmpty());
 
-          var _ = client.node().nodePublishVolume(request());
-          assertThat(host.file(target + "/file")).hasContent("precious");
+      var _ = client.node().nodePublishVolume(request());
+      assertThat(host.file(target + "/file")).hasContent("precious");
 
-          var _ = client.node().nodeUnpublishVolume(Requests.unpublish(target));
-          assertThat(Files.readString(host.directory().resolve("mountinfo")))
-              .doesNotContain(target);
-          assertThat(host.file(target)).doesNotExist();
-        });
+      var _ = client.node().nodeUnpublishVolume(Requests.unpublish(target));
+      assertThat(Files.readString(host.directory().resolve("mountinfo"))).doesNotContain(target);
+      assertThat(host.file(target)).doesNotExist();
+    });
   }
 
   @Test
   void aReadOnlyVolumeCannotBeWritten() throws IOException {
-    withDriver(
-        client -> {
-          var _ = client.node().nodePublishVolume(request().toBuilder().setReadonly(true).build());
-          assertThat(Files.isWritable(host.file(target))).isFalse();
-          var _ = client.node().nodeUnpublishVolume(Requests.unpublish(target));
-        });
+    withDriver(client -> {
+      var _ = client.node().nodePublishVolume(request().toBuilder().setReadonly(true).build());
+      assertThat(Files.isWritable(host.file(target))).isFalse();
+      var _ = client.node().nodeUnpublishVolume(Requests.unpublish(target));
+    });
   }
 
   private NodePublishVolumeRequest request() {

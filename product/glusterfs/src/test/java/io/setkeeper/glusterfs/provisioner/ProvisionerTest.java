@@ -103,12 +103,11 @@ class ProvisionerTest {
     WAIT.until(() -> service.requests().stream().filter("POST /volumes"::equals).count() > 1);
     assertThat(events())
         .singleElement()
-        .satisfies(
-            event -> {
-              assertThat(event.getReason()).isEqualTo("ProvisioningFailed");
-              assertThat(event.getMessage()).contains("No space left on any machine");
-              assertThat(event.getInvolvedObject().getUid()).isEqualTo(pvc.getMetadata().getUid());
-            });
+        .satisfies(event -> {
+          assertThat(event.getReason()).isEqualTo("ProvisioningFailed");
+          assertThat(event.getMessage()).contains("No space left on any machine");
+          assertThat(event.getInvolvedObject().getUid()).isEqualTo(pvc.getMetadata().getUid());
+        });
     service.accepts();
     assertThat(volumeOf(pvc)).isNotNull();
   }
@@ -245,13 +244,12 @@ class ProvisionerTest {
     var _ =
         client
             .resource(volume)
-            .editStatus(
-                current ->
-                    new PersistentVolumeBuilder(current)
-                        .editOrNewStatus()
-                        .withPhase(phase)
-                        .endStatus()
-                        .build());
+            .editStatus(current ->
+                new PersistentVolumeBuilder(current)
+                    .editOrNewStatus()
+                    .withPhase(phase)
+                    .endStatus()
+                    .build());
   }
 
   private List<Event> events() {

@@ -163,11 +163,10 @@ final class GlusterPool implements AutoCloseable {
       files
           .filter(file -> file.toString().endsWith(".pid"))
           .flatMap(GlusterPool::process)
-          .forEach(
-              process -> {
-                process.destroyForcibly();
-                process.onExit().join();
-              });
+          .forEach(process -> {
+            process.destroyForcibly();
+            process.onExit().join();
+          });
     }
   }
 

@@ -28,8 +28,9 @@ final class HeketiClient implements AutoCloseable {
   /** What Kubernetes 1.20 sends for a StorageClass that has only a {@code resturl}. */
   static String request(String name, int size) {
     return """
-        {"size":%d,"name":"%s","durability":{"type":"replicate","replicate":{"replica":3},\
-        "disperse":{}},"gid":2000,"snapshot":{"enable":true,"factor":1}}"""
+    {"size":%d,"name":"%s","durability":{"type":"replicate","replicate":{"replica":3},\
+    "disperse":{}},"gid":2000,"snapshot":{"enable":true,"factor":1}}\
+    """
         .formatted(size, name);
   }
 
@@ -78,11 +79,10 @@ final class HeketiClient implements AutoCloseable {
     AtomicReference<HttpResponse<String>> last = new AtomicReference<>();
     await()
         .atMost(TIMEOUT)
-        .until(
-            () -> {
-              last.set(send("GET", queue, ""));
-              return last.get().headers().firstValue("X-Pending").isEmpty();
-            });
+        .until(() -> {
+          last.set(send("GET", queue, ""));
+          return last.get().headers().firstValue("X-Pending").isEmpty();
+        });
     return last.get();
   }
 

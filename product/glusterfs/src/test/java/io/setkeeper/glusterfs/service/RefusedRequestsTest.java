@@ -109,9 +109,8 @@ class RefusedRequestsTest {
   void aMissingDirectoryForTheVolumesIsNamed() throws Exception {
     Files.delete(gluster.bricks());
 
-    assertThatThrownBy(
-            () ->
-                VolumeService.start(gluster.settings(RunningService.loopback(), Optional.empty())))
+    assertThatThrownBy(() ->
+            VolumeService.start(gluster.settings(RunningService.loopback(), Optional.empty())))
         .isInstanceOf(UnusableSettings.class)
         .hasMessageContaining(gluster.bricks().toString());
   }

@@ -54,27 +54,25 @@ class BrickPlacementTest {
           }
 
           assertThat(volumes)
-              .allSatisfy(
-                  volume ->
-                      assertThat(volume.bricks()).extracting(Brick::peer).doesNotHaveDuplicates());
+              .allSatisfy(volume ->
+                  assertThat(volume.bricks()).extracting(Brick::peer).doesNotHaveDuplicates());
           assertThat(volumes.stream().map(volume -> volume.bricks().size())).isEqualTo(copies);
         });
   }
 
   @Test
   void withoutNamesTheMachinesTakeTurns() {
-    Property.enumerate(
-        any -> {
-          int number = any.number(1, 20);
-          List<Volume> volumes = new ArrayList<>();
-          for (int i = 0; i < number; i++) {
-            volumes.add(placed(NO_NAME, 1, peers(3), volumes));
-          }
+    Property.enumerate(any -> {
+      int number = any.number(1, 20);
+      List<Volume> volumes = new ArrayList<>();
+      for (int i = 0; i < number; i++) {
+        volumes.add(placed(NO_NAME, 1, peers(3), volumes));
+      }
 
-          assertThat(volumes.stream().map(volume -> volume.bricks().getFirst().peer()))
-              .containsExactlyElementsOf(
-                  IntStream.range(0, number).mapToObj(i -> "id" + i % 3).toList());
-        });
+      assertThat(volumes.stream().map(volume -> volume.bricks().getFirst().peer()))
+          .containsExactlyElementsOf(
+              IntStream.range(0, number).mapToObj(i -> "id" + i % 3).toList());
+    });
   }
 
   @Test

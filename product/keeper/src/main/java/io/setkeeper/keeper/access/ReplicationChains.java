@@ -44,16 +44,15 @@ record ReplicationChains(ReplicaSetConfig config, Map<Integer, Integer> syncSour
         primary
             .self()
             .flatMap(it -> mongods.changeSyncSource(address, sourceOf(voter), it.host()))
-            .ifPresent(
-                outcome -> {
-                  if (outcome instanceof Outcome.Done) {
-                    log.info(
-                        "Asked {} to sync from the primary instead of a member without a vote",
-                        voter.host());
-                  } else {
-                    log.info("Can't ask {} to sync from the primary: {}", voter.host(), outcome);
-                  }
-                });
+            .ifPresent(outcome -> {
+              if (outcome instanceof Outcome.Done) {
+                log.info(
+                    "Asked {} to sync from the primary instead of a member without a vote",
+                    voter.host());
+              } else {
+                log.info("Can't ask {} to sync from the primary: {}", voter.host(), outcome);
+              }
+            });
       }
     }
   }

@@ -161,33 +161,25 @@ public final class HistoryObserver implements ControlLoop.Listener {
       if (!report.copied().equals(before.copied())) {
         report
             .copied()
-            .ifPresent(
-                at ->
-                    marks.add(
-                        Mark.of(at, Mark.Kind.COPY, "", "Base backup completed", "")
-                            .named(at.toString())));
+            .ifPresent(at ->
+                marks.add(
+                    Mark.of(at, Mark.Kind.COPY, "", "Base backup completed", "")
+                        .named(at.toString())));
       }
       if (!report.restoreTest().equals(before.restoreTest())) {
         report
             .restoreTest()
-            .ifPresent(
-                restoreTest ->
-                    marks.add(restoreTest(restoreTest).named(restoreTest.ended().toString())));
+            .ifPresent(restoreTest ->
+                marks.add(restoreTest(restoreTest).named(restoreTest.ended().toString())));
       }
       report
           .loss()
           .filter(it -> it.isTraced() && !before.loss().equals(report.loss()))
-          .ifPresent(
-              it ->
-                  marks.add(
-                      Mark.of(
-                              it.noticed(),
-                              Mark.Kind.COPY,
-                              "",
-                              "Backups were lost",
-                              it.effect(report))
-                          .warning(true)
-                          .named("loss " + it.noticed())));
+          .ifPresent(it ->
+              marks.add(
+                  Mark.of(it.noticed(), Mark.Kind.COPY, "", "Backups were lost", it.effect(report))
+                      .warning(true)
+                      .named("loss " + it.noticed())));
       if (!report.trouble().isEmpty() && !report.trouble().equals(before.trouble())) {
         marks.add(
             Mark.of(report.at(), Mark.Kind.COPY, "", "Backup is delayed", report.trouble())

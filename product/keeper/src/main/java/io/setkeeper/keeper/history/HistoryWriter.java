@@ -97,12 +97,11 @@ public final class HistoryWriter implements AutoCloseable {
     Outcome outcome;
     try {
       outcome =
-          store.apply(
-              (stored, now) -> {
-                Merge merge = Merge.of(journal, stored, steady.instant(), now, isLast);
-                rest.set(merge.rest());
-                return merge.history();
-              });
+          store.apply((stored, now) -> {
+            Merge merge = Merge.of(journal, stored, steady.instant(), now, isLast);
+            rest.set(merge.rest());
+            return merge.history();
+          });
     } catch (RuntimeException e) {
       outcome = new Outcome.Refused(e.toString());
     }

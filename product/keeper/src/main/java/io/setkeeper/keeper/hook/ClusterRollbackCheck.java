@@ -38,12 +38,11 @@ record ClusterRollbackCheck(ClusterObjects cluster, Map<String, Revision> revisi
       (revision == null ? ofDeleted(part.statefulSet()) : ofKept(part, revision))
           .forEach(it -> objections.add(name + ": " + it));
     }
-    missing.forEach(
-        (name, revision) -> {
-          if (revision.is(ClusterRole.SHARD) && !revision.drains()) {
-            objections.add(name + ": It would bring back a shard that was deleted.");
-          }
-        });
+    missing.forEach((name, revision) -> {
+      if (revision.is(ClusterRole.SHARD) && !revision.drains()) {
+        objections.add(name + ": It would bring back a shard that was deleted.");
+      }
+    });
     return objections;
   }
 

@@ -32,10 +32,9 @@ record PartCheck(ClusterObjects cluster, String domain, Predicate<String> answer
         faults(part, role, state).forEach(it -> faults.add(part.statefulSet().name() + ": " + it));
       }
     }
-    missing.forEach(
-        it ->
-            faults.add(
-                "No StatefulSet has the role %s.".formatted(it.name().toLowerCase(Locale.ROOT))));
+    missing.forEach(it ->
+        faults.add(
+            "No StatefulSet has the role %s.".formatted(it.name().toLowerCase(Locale.ROOT))));
     return faults;
   }
 

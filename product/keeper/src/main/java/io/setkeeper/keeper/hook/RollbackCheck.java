@@ -42,18 +42,16 @@ record RollbackCheck(StatefulSetAndPods set, Revision revision) {
     present
         .filter(_ -> !isAnywhere(this::hasRelease))
         .map(it -> it.container().image())
-        .map(
-            image ->
-                "It may change the MongoDB version: mongod runs %s, and the revision has %s."
-                    .formatted(image, revision.image()))
+        .map(image ->
+            "It may change the MongoDB version: mongod runs %s, and the revision has %s."
+                .formatted(image, revision.image()))
         .ifPresent(objections::add);
     present
         .filter(_ -> !isAnywhere(it -> it.tlsMode() == revision.tlsMode()))
         .filter(it -> !undoesUnusedMode(it.tlsMode()))
-        .map(
-            it ->
-                "It would change the TLS mode from %s to %s."
-                    .formatted(it.tlsMode(), revision.tlsMode()))
+        .map(it ->
+            "It would change the TLS mode from %s to %s."
+                .formatted(it.tlsMode(), revision.tlsMode()))
         .ifPresent(objections::add);
     if (present.isPresent() && !isAnywhere(it -> it.authMode() == revision.auth())) {
       objections.add(

@@ -106,9 +106,8 @@ public final class Endpoints implements AutoCloseable {
     this.host = address.getAddress();
     this.acceptor = new Acceptor(address, timeout, this::route);
     answers.forEach((path, it) -> this.answers.put(path, queue(_ -> guarded(path, it))));
-    receivers.forEach(
-        (path, it) ->
-            this.receivers.put(path, queue(body -> guarded(path, () -> it.receive(body)))));
+    receivers.forEach((path, it) ->
+        this.receivers.put(path, queue(body -> guarded(path, () -> it.receive(body)))));
     acceptor.start();
   }
 

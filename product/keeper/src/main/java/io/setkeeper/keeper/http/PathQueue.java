@@ -94,17 +94,16 @@ final class PathQueue {
     Map<String, List<Exchange>> byBody = new LinkedHashMap<>();
     waiting.forEach(
         (exchange, it) -> byBody.computeIfAbsent(it.body(), _ -> new ArrayList<>()).add(exchange));
-    workers.execute(
-        () -> {
-          try {
-            for (Map.Entry<String, List<Exchange>> group : byBody.entrySet()) {
-              callFor(group.getKey(), group.getValue());
-            }
-            acceptor.execute(this::call);
-          } catch (InterruptedException _) {
-            Thread.currentThread().interrupt(); // the server is closed
-          }
-        });
+    workers.execute(() -> {
+      try {
+        for (Map.Entry<String, List<Exchange>> group : byBody.entrySet()) {
+          callFor(group.getKey(), group.getValue());
+        }
+        acceptor.execute(this::call);
+      } catch (InterruptedException _) {
+        Thread.currentThread().interrupt(); // the server is closed
+      }
+    });
   }
 
   /** Runs on a worker. It waits for the delivery of a long answer, so that those can't pile up. */

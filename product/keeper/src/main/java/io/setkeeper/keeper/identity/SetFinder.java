@@ -147,21 +147,17 @@ public final class SetFinder {
     static Optional<GoverningService> choose(Optional<String> setting, Optional<String> subdomain) {
       return setting
           .map(name -> new GoverningService(name, SETTING, warning(name, subdomain)))
-          .or(
-              () ->
-                  subdomain.map(
-                      name ->
-                          new GoverningService(
-                              name, "the StatefulSet's serviceName", Optional.empty())));
+          .or(() ->
+              subdomain.map(name ->
+                  new GoverningService(name, "the StatefulSet's serviceName", Optional.empty())));
     }
 
     private static Optional<String> warning(String setting, Optional<String> subdomain) {
       return subdomain
           .filter(name -> !name.equals(setting))
-          .map(
-              name ->
-                  "%1$s is %2$s, but pods have names only under the Service in their StatefulSet's serviceName, which is %3$s. If the set has not formed yet, set the variable to %3$s, or remove it"
-                      .formatted(SETTING, setting, name));
+          .map(name ->
+              "%1$s is %2$s, but pods have names only under the Service in their StatefulSet's serviceName, which is %3$s. If the set has not formed yet, set the variable to %3$s, or remove it"
+                  .formatted(SETTING, setting, name));
     }
 
     /**

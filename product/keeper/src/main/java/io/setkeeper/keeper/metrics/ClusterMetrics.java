@@ -125,10 +125,8 @@ final class ClusterMetrics implements ClusterPass.Listener {
       all.add(help("", ClusterReconciler.decide(snapshot)));
     }
     return all.stream()
-        .map(
-            it ->
-                new Sample(
-                    it.figure(), it.tags().and("sharded_cluster", layout.name()), it.value()))
+        .map(it ->
+            new Sample(it.figure(), it.tags().and("sharded_cluster", layout.name()), it.value()))
         .toList();
   }
 

@@ -36,11 +36,10 @@ final class PlacementMetrics {
       deadNodes.register(
           failures.stream()
               .filter(it -> it.state() != NodeFailure.State.RUNNING)
-              .<MultiGauge.Row<?>>map(
-                  it ->
-                      MultiGauge.Row.of(
-                          Tags.of("member", it.pod(), "member_node", it.node().orElse("")),
-                          it.since().getEpochSecond()))
+              .<MultiGauge.Row<?>>map(it ->
+                  MultiGauge.Row.of(
+                      Tags.of("member", it.pod(), "member_node", it.node().orElse("")),
+                      it.since().getEpochSecond()))
               .toList(),
           true);
     }
@@ -51,10 +50,9 @@ final class PlacementMetrics {
       shownPoints = points;
       singlePoints.register(
           points.stream()
-              .<MultiGauge.Row<?>>map(
-                  it ->
-                      MultiGauge.Row.of(
-                          Tags.of("kind", it.kind().label(), "name", it.name()), it.pods().size()))
+              .<MultiGauge.Row<?>>map(it ->
+                  MultiGauge.Row.of(
+                      Tags.of("kind", it.kind().label(), "name", it.name()), it.pods().size()))
               .toList(),
           true);
     }

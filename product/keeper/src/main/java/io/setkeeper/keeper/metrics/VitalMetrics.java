@@ -143,9 +143,8 @@ final class VitalMetrics {
             .and("table_date", found.table().date().toString());
     advisories.register(
         found.advisories().stream()
-            .<MultiGauge.Row<?>>map(
-                id ->
-                    MultiGauge.Row.of(common.and("advisory", id), found.isAcknowledged(id) ? 0 : 1))
+            .<MultiGauge.Row<?>>map(id ->
+                MultiGauge.Row.of(common.and("advisory", id), found.isAcknowledged(id) ? 0 : 1))
             .toList(),
         true);
   }

@@ -132,11 +132,8 @@ public final class VitalsMonitor implements ControlLoop.Listener {
     if (member != MemberState.UNKNOWN) {
       version = access.exposedVersion().flatMap(PatchVersion::parse).or(() -> version);
     }
-    version.ifPresent(
-        known ->
-            access
-                .statefulSet()
-                .ifPresent(it -> metrics.showAdvisories(known, it, clock.instant())));
+    version.ifPresent(known ->
+        access.statefulSet().ifPresent(it -> metrics.showAdvisories(known, it, clock.instant())));
   }
 
   /** Starts the thread that samples the disk use. It runs until it is interrupted. */

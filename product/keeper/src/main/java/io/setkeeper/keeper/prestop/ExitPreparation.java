@@ -43,14 +43,13 @@ public record ExitPreparation(Mongods mongods, HostPort own) {
   private void request(SyncSourceChange change) {
     mongods
         .changeSyncSource(change.address(), change.from(), change.to())
-        .ifPresent(
-            outcome -> {
-              if (outcome instanceof Outcome.Done) {
-                log.info("Asked {} to sync from the primary instead of this member", change.pod());
-              } else {
-                log.info("Can't ask {} to sync from the primary: {}", change.pod(), outcome);
-              }
-            });
+        .ifPresent(outcome -> {
+          if (outcome instanceof Outcome.Done) {
+            log.info("Asked {} to sync from the primary instead of this member", change.pod());
+          } else {
+            log.info("Can't ask {} to sync from the primary: {}", change.pod(), outcome);
+          }
+        });
   }
 
   private void shortenQuiescing() {
@@ -94,16 +93,14 @@ public record ExitPreparation(Mongods mongods, HostPort own) {
       HostPort primary = own.primary().orElseThrow().host();
       return snapshot.pods().stream()
           .filter(pod -> isOtherSecondary(snapshot, pod))
-          .flatMap(
-              pod ->
-                  pod.address().stream()
-                      .map(
-                          ip ->
-                              new SyncSourceChange(
-                                  pod.name(),
-                                  new HostPort(ip, pod.clusterHost().port()),
-                                  own.selfId(),
-                                  primary)))
+          .flatMap(pod ->
+              pod.address().stream()
+                  .map(ip ->
+                      new SyncSourceChange(
+                          pod.name(),
+                          new HostPort(ip, pod.clusterHost().port()),
+                          own.selfId(),
+                          primary)))
           .toList();
     }
 

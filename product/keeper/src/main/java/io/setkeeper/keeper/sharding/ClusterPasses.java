@@ -77,11 +77,10 @@ final class ClusterPasses implements AutoCloseable {
         Optional.of(
             Thread.ofVirtual()
                 .name("cluster-command")
-                .start(
-                    () -> {
-                      answer = Optional.of(perform(act.action()));
-                      onAnswer.run();
-                    }));
+                .start(() -> {
+                  answer = Optional.of(perform(act.action()));
+                  onAnswer.run();
+                }));
   }
 
   private Outcome perform(ClusterAction action) {

@@ -139,17 +139,16 @@ public final class RouterWatch implements ClusterPass.Listener {
       CountDownLatch done = new CountDownLatch(routers.size());
       for (Pod router : routers) {
         pending.add(router.uid());
-        requests.execute(
-            () -> {
-              try {
-                servers
-                    .toRouter(router, Router::pools)
-                    .ifPresent(pools -> arrived.put(router.uid(), pools));
-              } finally {
-                pending.remove(router.uid());
-                done.countDown();
-              }
-            });
+        requests.execute(() -> {
+          try {
+            servers
+                .toRouter(router, Router::pools)
+                .ifPresent(pools -> arrived.put(router.uid(), pools));
+          } finally {
+            pending.remove(router.uid());
+            done.countDown();
+          }
+        });
       }
       var _ = done.await(ANSWER.toMillis(), TimeUnit.MILLISECONDS);
       Map<String, RouterPools> answers = new HashMap<>(arrived);

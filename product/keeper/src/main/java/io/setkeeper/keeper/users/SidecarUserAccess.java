@@ -67,9 +67,8 @@ public final class SidecarUserAccess implements UserAccess {
 
     private Declaration declaration(UserChange change) {
       return declarations.stream()
-          .filter(
-              it ->
-                  it.secret().equals(change.secret()) && it.principal().equals(change.principal()))
+          .filter(it ->
+              it.secret().equals(change.secret()) && it.principal().equals(change.principal()))
           .findFirst()
           .orElseThrow();
     }
@@ -189,16 +188,15 @@ public final class SidecarUserAccess implements UserAccess {
             secrets, statefulSet, task.address(), mongods().trustedCertificates());
     UsersView view =
         beforeFirstUser(credentials, stored.hasUsers())
-            .orElseGet(
-                () ->
-                    new UsersView.Known(
-                        task.annotations(),
-                        declarations.stream()
-                            .map(it -> compared(it, stored, connections, warnings))
-                            .toList(),
-                        unusable,
-                        stored.all(),
-                        failures.resting(declarations)));
+            .orElseGet(() ->
+                new UsersView.Known(
+                    task.annotations(),
+                    declarations.stream()
+                        .map(it -> compared(it, stored, connections, warnings))
+                        .toList(),
+                    unusable,
+                    stored.all(),
+                    failures.resting(declarations)));
     return new Reading(
         task.isStandby() && view instanceof UsersView.Known known ? StandbyUsers.of(known) : view,
         declarations,
@@ -225,11 +223,10 @@ public final class SidecarUserAccess implements UserAccess {
   private JsonNode secret(Principal.Kind kind, String name) throws IOException {
     return secrets
         .get(name)
-        .orElseThrow(
-            () ->
-                new UnusableManifest(
-                    "Secret %s does not exist".formatted(name),
-                    "Create it, or take it out of the annotation " + kind.declaredBy()));
+        .orElseThrow(() ->
+            new UnusableManifest(
+                "Secret %s does not exist".formatted(name),
+                "Create it, or take it out of the annotation " + kind.declaredBy()));
   }
 
   private Declaration declaration(Principal.Kind kind, JsonNode secret) {

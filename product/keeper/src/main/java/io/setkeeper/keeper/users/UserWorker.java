@@ -149,12 +149,10 @@ public final class UserWorker {
     } catch (RuntimeException e) {
       outcome = new Outcome.Unknown(e.getClass().getName());
       result =
-          now.map(
-              it ->
-                  new Result(
-                      it,
-                      new UsersView.Unavailable(
-                          "the sidecar failed to apply the users. See its log")));
+          now.map(it ->
+              new Result(
+                  it,
+                  new UsersView.Unavailable("the sidecar failed to apply the users. See its log")));
       if (!result.equals(before)) {
         // The message is left out: a parser's may quote a Secret.
         log.error(
@@ -169,9 +167,8 @@ public final class UserWorker {
     if (isNews) {
       onNews.run();
     }
-    result.ifPresent(
-        it ->
-            reporter.accept(new UserReport(it.task().annotations(), it.task().term(), it.view())));
+    result.ifPresent(it ->
+        reporter.accept(new UserReport(it.task().annotations(), it.task().term(), it.view())));
     return isNews;
   }
 }

@@ -43,11 +43,10 @@ class HistoryWriterTest {
     }
 
     await()
-        .untilAsserted(
-            () ->
-                assertThat(written)
-                    .map(it -> it.recorder().pod())
-                    .containsExactly("mongo-0", "mongo-0", ""));
+        .untilAsserted(() ->
+            assertThat(written)
+                .map(it -> it.recorder().pod())
+                .containsExactly("mongo-0", "mongo-0", ""));
   }
 
   @Test

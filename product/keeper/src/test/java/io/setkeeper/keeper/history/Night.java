@@ -113,11 +113,10 @@ final class Night {
         Sets.inSet(self, states.chars().mapToObj(Night::state).toArray(MemberState[]::new));
     List<PeerView> peers =
         in.peers().stream()
-            .map(
-                it ->
-                    it.healthy()
-                        ? it
-                        : new PeerView(it.id(), it.state(), false, it.applied(), silence, silence))
+            .map(it ->
+                it.healthy()
+                    ? it
+                    : new PeerView(it.id(), it.state(), false, it.applied(), silence, silence))
             .toList();
     Mongod own =
         states.charAt(self) == 'x' || states.charAt(self) == '?'
@@ -199,13 +198,12 @@ final class Night {
           .put("name", "keeper")
           .put("image", "setkeeper/keeper");
       Optional.ofNullable(sidecars.get(i))
-          .ifPresent(
-              it ->
-                  pod.withArray("/status/containerStatuses")
-                      .addObject()
-                      .put("name", "keeper")
-                      .withObject("/state/running")
-                      .put("startedAt", it.started.toString()));
+          .ifPresent(it ->
+              pod.withArray("/status/containerStatuses")
+                  .addObject()
+                  .put("name", "keeper")
+                  .withObject("/state/running")
+                  .put("startedAt", it.started.toString()));
       pods.add(pod);
     }
     return new WatchedObjects(Optional.empty(), pods, true);

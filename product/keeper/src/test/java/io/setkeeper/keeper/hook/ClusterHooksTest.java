@@ -33,16 +33,16 @@ class ClusterHooksTest {
   private void add(String role, String command, String label) {
     String set =
         """
-      {"metadata": {"name": "%s", "uid": "now", "labels": {"setkeeper.io/cluster": "shop"},
-         "annotations": {"meta.helm.sh/release-name": "shop"}},
-       "spec": {"template": {"spec": {"containers": [{"name": "mongo", "image": "mongo:8.0", "command": ["%s"]}]}}}}
-      """
+        {"metadata": {"name": "%s", "uid": "now", "labels": {"setkeeper.io/cluster": "shop"},
+           "annotations": {"meta.helm.sh/release-name": "shop"}},
+         "spec": {"template": {"spec": {"containers": [{"name": "mongo", "image": "mongo:8.0", "command": ["%s"]}]}}}}
+        """
             .formatted(role, command.replace(" ", "\", \""));
     String pod =
         """
-      {"metadata": {"name": "%s-0", "labels": {"setkeeper.io/role": "%s"}},
-       "status": {"conditions": [{"type": "Ready", "status": "True"}]}}
-      """
+        {"metadata": {"name": "%s-0", "labels": {"setkeeper.io/role": "%s"}},
+         "status": {"conditions": [{"type": "Ready", "status": "True"}]}}
+        """
             .formatted(role, label);
     parts.add(
         new StatefulSetAndPods(

@@ -152,13 +152,8 @@ class RollbackCheckTest {
     RollbackCheck finished = check(revision, moved);
     RollbackCheck stopped = check(revision, former, moved);
     Stream.of(finished, stopped)
-        .forEach(
-            it ->
-                it.set()
-                    .statefulSet()
-                    .tree()
-                    .withObject("/spec")
-                    .set("template", Json.parse(moved)));
+        .forEach(it ->
+            it.set().statefulSet().tree().withObject("/spec").set("template", Json.parse(moved)));
 
     assertThat(finished.objections())
         .singleElement()

@@ -108,11 +108,10 @@ class SidecarMetricsTest {
     meters.readiness(new AtomicBoolean(true)::get);
     WeakReference<Object> garbage = new WeakReference<>(new Object());
     await()
-        .until(
-            () -> {
-              System.gc();
-              return garbage.get() == null;
-            });
+        .until(() -> {
+          System.gc();
+          return garbage.get() == null;
+        });
 
     assertThat(registry.scrape()).contains("setkeeper_ready 1.0");
   }

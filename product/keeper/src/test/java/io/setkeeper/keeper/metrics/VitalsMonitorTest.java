@@ -70,11 +70,10 @@ class VitalsMonitorTest {
     pod.object.withObject("/metadata").put("name", "db");
     assertThat(advisories())
         .isNotEmpty()
-        .allMatch(
-            it ->
-                it.endsWith(
-                    "upgrade_object=\"statefulset/db\",upgrade_to=\"%s\",version=\"8.0.4\"} 1.0"
-                        .formatted(VersionTable.BUILT_IN.defaultVersion())));
+        .allMatch(it ->
+            it.endsWith(
+                "upgrade_object=\"statefulset/db\",upgrade_to=\"%s\",version=\"8.0.4\"} 1.0"
+                    .formatted(VersionTable.BUILT_IN.defaultVersion())));
 
     pod.annotations.put(Annotations.ACKNOWLEDGED, "CVE-2000-1, CVE-2025-14847");
     assertThat(advisories())

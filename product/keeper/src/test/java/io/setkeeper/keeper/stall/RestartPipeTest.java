@@ -123,11 +123,10 @@ class RestartPipeTest {
     RestartPipe frozen = RestartPipe.createIn(volume);
     AtomicBoolean isValid = new AtomicBoolean(true);
     FutureTask<Boolean> writer =
-        new FutureTask<>(
-            () -> {
-              frozen.failProbes(() -> isValid.getAndSet(false), () -> {});
-              return true;
-            });
+        new FutureTask<>(() -> {
+          frozen.failProbes(() -> isValid.getAndSet(false), () -> {});
+          return true;
+        });
     Thread.ofPlatform().daemon().start(writer);
 
     assertThat(probe("30")).isEqualTo(FAILED);

@@ -44,17 +44,13 @@ final class DamagedFiles {
   static Optional<Diagnostic> in(MongodLog log) {
     MongodLog storage = new MongodLog(log.lines().stream().filter(DamagedFiles::counts).toList());
     return ALL.stream()
-        .flatMap(
-            it ->
-                storage
-                    .find(it.text(), found -> it.meaning().replace("%s", found.part(1)))
-                    .stream())
+        .flatMap(it ->
+            storage.find(it.text(), found -> it.meaning().replace("%s", found.part(1))).stream())
         .findFirst()
-        .map(
-            damage ->
-                ExitReason.DAMAGED_DATA.error(
-                    "its data files are damaged: " + damage,
-                    "If the other members are healthy, give it a new volume (setkeeper replace --initial-sync)"));
+        .map(damage ->
+            ExitReason.DAMAGED_DATA.error(
+                "its data files are damaged: " + damage,
+                "If the other members are healthy, give it a new volume (setkeeper replace --initial-sync)"));
   }
 
   private static boolean counts(LogLine line) {

@@ -153,10 +153,9 @@ final class KnownErrors {
   static Optional<Diagnostic> in(MongodLog log) {
     return log.refusedOption()
         .map(KnownErrors::options)
-        .or(
-            () ->
-                ALL.stream()
-                    .flatMap(error -> log.find(error.text(), error.meaning()).stream())
-                    .findFirst());
+        .or(() ->
+            ALL.stream()
+                .flatMap(error -> log.find(error.text(), error.meaning()).stream())
+                .findFirst());
   }
 }

@@ -60,10 +60,8 @@ public record LogLine(char severity, String component, String whole, String text
       return new LogLine(old.group(1).charAt(0), old.group(2), whole, shortened(old.group(3)));
     }
     return entry(line)
-        .map(
-            entry ->
-                new LogLine(
-                    Json.text(entry, "s").charAt(0), Json.text(entry, "c"), whole, text(entry)))
+        .map(entry ->
+            new LogLine(Json.text(entry, "s").charAt(0), Json.text(entry, "c"), whole, text(entry)))
         .orElseGet(() -> new LogLine(NONE, "", whole, shortened(line.strip())));
   }
 
@@ -89,14 +87,12 @@ public record LogLine(char severity, String component, String whole, String text
   private static void collect(JsonNode attributes, List<String> words) {
     attributes.properties().stream()
         .filter(attribute -> !LEFT_OUT.contains(attribute.getKey()))
-        .forEach(
-            attribute -> {
-              if (attribute.getValue().isString()) {
-                words.add(
-                    WIREDTIGER.matcher(attribute.getValue().asString().strip()).replaceFirst(""));
-              }
-              collect(attribute.getValue(), words);
-            });
+        .forEach(attribute -> {
+          if (attribute.getValue().isString()) {
+            words.add(WIREDTIGER.matcher(attribute.getValue().asString().strip()).replaceFirst(""));
+          }
+          collect(attribute.getValue(), words);
+        });
   }
 
   private static String shortened(String text) {

@@ -38,11 +38,10 @@ public record MongodTermination(
     return pod.template(ConfigMaps.NONE)
         .member()
         .map(MongodSpec::container)
-        .flatMap(
-            container ->
-                pod.status(container.name())
-                    .filter(MongodTermination::failed)
-                    .map(status -> of(container, status)));
+        .flatMap(container ->
+            pod.status(container.name())
+                .filter(MongodTermination::failed)
+                .map(status -> of(container, status)));
   }
 
   private static MongodTermination of(Container container, JsonNode status) {
@@ -83,9 +82,8 @@ public record MongodTermination(
     return ExitCodes.certain(this)
         .or(() -> DataVersions.in(lines))
         .or(() -> KnownErrors.in(lines))
-        .or(
-            () ->
-                DamagedFiles.in(lines).filter(_ -> byCode.is(ExitReason.OTHER, ExitReason.UNKNOWN)))
+        .or(() ->
+            DamagedFiles.in(lines).filter(_ -> byCode.is(ExitReason.OTHER, ExitReason.UNKNOWN)))
         .orElse(byCode);
   }
 
@@ -129,22 +127,20 @@ public record MongodTermination(
     /** The reason for the end, if the log has such an error. */
     static Optional<Diagnostic> in(MongodLog log) {
       return log.find(DOCUMENT, DataVersions::byDocument)
-          .or(
-              () ->
-                  log.find(
-                      TOO_OLD,
-                      found ->
-                          reason(
-                              "its data is older than this MongoDB can read",
-                              found.part(1) + ", and upgrade one major version at a time")))
-          .or(
-              () ->
-                  log.find(
-                      TOO_NEW,
-                      found ->
-                          reason(
-                              "a newer MongoDB has written its data: " + found.line().text(),
-                              "Run the newer version again")));
+          .or(() ->
+              log.find(
+                  TOO_OLD,
+                  found ->
+                      reason(
+                          "its data is older than this MongoDB can read",
+                          found.part(1) + ", and upgrade one major version at a time")))
+          .or(() ->
+              log.find(
+                  TOO_NEW,
+                  found ->
+                      reason(
+                          "a newer MongoDB has written its data: " + found.line().text(),
+                          "Run the newer version again")));
     }
 
     private static Diagnostic byDocument(Found found) {

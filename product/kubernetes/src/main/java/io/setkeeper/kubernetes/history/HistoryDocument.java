@@ -63,10 +63,8 @@ final class HistoryDocument {
   private static Lane lane(JsonNode json) {
     return Lane.of(
         json.valueStream()
-            .map(
-                it ->
-                    new Lane.Change(
-                        time(it.required(0)), LaneState.valueOf(it.required(1).asString())))
+            .map(it ->
+                new Lane.Change(time(it.required(0)), LaneState.valueOf(it.required(1).asString())))
             .toList());
   }
 

@@ -40,13 +40,12 @@ public final class StatefulSetMarks {
   /** The mark of a set that a restore has made. */
   public static List<Mark> atFirstSight(JsonNode statefulSet) {
     return Fields.optional(statefulSet, "metadata", "labels", Labels.RESTORED_FROM).stream()
-        .map(
-            from ->
-                mark(
-                        Meta.created(statefulSet),
-                        "Restore began",
-                        "from the backups of namespace " + from)
-                    .named(from))
+        .map(from ->
+            mark(
+                    Meta.created(statefulSet),
+                    "Restore began",
+                    "from the backups of namespace " + from)
+                .named(from))
         .toList();
   }
 
@@ -80,13 +79,11 @@ public final class StatefulSetMarks {
     List<String> changes = new ArrayList<>();
     Map<String, String> former = settings(old);
     settings(set)
-        .forEach(
-            (name, value) -> {
-              if (!value.equals(former.get(name))) {
-                changes.add(
-                    "%s %s -> %s".formatted(name, former.getOrDefault(name, "none"), value));
-              }
-            });
+        .forEach((name, value) -> {
+          if (!value.equals(former.get(name))) {
+            changes.add("%s %s -> %s".formatted(name, former.getOrDefault(name, "none"), value));
+          }
+        });
     for (String key : changedAnnotations(template(old.tree()), template(set.tree()))) {
       if (key.startsWith(Annotations.ROTATE_PREFIX)) {
         changes.add("rotate " + key.substring(Annotations.ROTATE_PREFIX.length()));
@@ -102,11 +99,10 @@ public final class StatefulSetMarks {
     PodTemplate template = set.template(ConfigMaps.NONE);
     template
         .member()
-        .ifPresent(
-            mongod -> {
-              settings.put("TLS", mongod.tlsMode().toString());
-              settings.put("login", auth(mongod));
-            });
+        .ifPresent(mongod -> {
+          settings.put("TLS", mongod.tlsMode().toString());
+          settings.put("login", auth(mongod));
+        });
     for (Container container : template.allContainers()) {
       settings.put("image of " + container.name(), container.image());
     }
@@ -185,12 +181,11 @@ public final class StatefulSetMarks {
 
   private static String volumes(StatefulSetObject set) {
     return set.claimTemplates().stream()
-        .map(
-            it ->
-                Json.text(it, "spec", "resources", "requests", "storage")
-                    + Fields.optional(it, "spec", "storageClassName")
-                        .map(" of class "::concat)
-                        .orElse(""))
+        .map(it ->
+            Json.text(it, "spec", "resources", "requests", "storage")
+                + Fields.optional(it, "spec", "storageClassName")
+                    .map(" of class "::concat)
+                    .orElse(""))
         .collect(Collectors.joining(", "));
   }
 

@@ -46,11 +46,10 @@ final class SnapshotStatus {
       return SnapshotAnswer.DONE;
     }
     return failure(pod)
-        .orElseGet(
-            () ->
-                SnapshotAnswer.waiting(
-                    "%s has not started%s"
-                        .formatted(named(pod), obstacle(pod).map(": "::concat).orElse(""))));
+        .orElseGet(() ->
+            SnapshotAnswer.waiting(
+                "%s has not started%s"
+                    .formatted(named(pod), obstacle(pod).map(": "::concat).orElse(""))));
   }
 
   /** The container decides, not the pod's phase: a webhook may add one that never ends. */
@@ -80,10 +79,9 @@ final class SnapshotStatus {
     // The kubelet does not delete a pod that it stops. It omits this condition if the pod is at
     // fault.
     if (Fields.objects(pod, "status", "conditions").stream()
-        .anyMatch(
-            it ->
-                Json.text(it, "type").equals("DisruptionTarget")
-                    && Json.text(it, "status").equals("True"))) {
+        .anyMatch(it ->
+            Json.text(it, "type").equals("DisruptionTarget")
+                && Json.text(it, "status").equals("True"))) {
       return Optional.of(SnapshotAnswer.deleted(named(pod)));
     }
     boolean hasFailed = Json.text(pod, "status", "phase").equals("Failed");

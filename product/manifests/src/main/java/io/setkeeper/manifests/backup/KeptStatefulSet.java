@@ -56,13 +56,12 @@ public final class KeptStatefulSet {
     Meta.labels(live)
         .forEach((key, value) -> Json.with(kept, "metadata", "labels").put(key, value));
     Fields.strings(live, "metadata", "annotations").entrySet().stream()
-        .filter(
-            it ->
-                it.getKey().startsWith(Annotations.PREFIX)
-                    || it.getKey().startsWith(Annotations.MAINTAIN_PREFIX)
-                    || it.getKey().startsWith(Annotations.OPLOG_PREFIX)
-                    || it.getKey().equals(Annotations.RESTORE_TEST_VOLUME)
-                    || it.getKey().equals(Annotations.APPLIED_VALUES))
+        .filter(it ->
+            it.getKey().startsWith(Annotations.PREFIX)
+                || it.getKey().startsWith(Annotations.MAINTAIN_PREFIX)
+                || it.getKey().startsWith(Annotations.OPLOG_PREFIX)
+                || it.getKey().equals(Annotations.RESTORE_TEST_VOLUME)
+                || it.getKey().equals(Annotations.APPLIED_VALUES))
         .forEach(it -> Json.with(kept, "metadata", "annotations").put(it.getKey(), it.getValue()));
     kept.set("spec", ServerFields.without(live).path("spec").deepCopy());
     ExpandedStorage.of(live).ifPresent(it -> it.annotate(kept));

@@ -47,11 +47,9 @@ record SnapshotPod(JsonNode member, ObjectNode backup, String data) {
   static Optional<SnapshotPod> of(JsonNode member) {
     return PodTemplate.ofSpec(member)
         .backup()
-        .flatMap(
-            backup ->
-                volumeAt(
-                        member, backup, backup.variable("SETKEEPER_BACKUP_DATA").orElse("/data/db"))
-                    .map(it -> new SnapshotPod(member, backup.tree().asObject(), it)));
+        .flatMap(backup ->
+            volumeAt(member, backup, backup.variable("SETKEEPER_BACKUP_DATA").orElse("/data/db"))
+                .map(it -> new SnapshotPod(member, backup.tree().asObject(), it)));
   }
 
   private static Optional<String> volumeAt(JsonNode pod, Container container, String path) {

@@ -30,14 +30,13 @@ final class AccessCheck implements Check {
     member
         .value("--keyFile")
         .filter(path -> !member.mayFind(set.pod(), path))
-        .ifPresent(
-            path ->
-                findings.add(
-                    CheckCode.KEY_FILE.warning(
-                        set.item(),
-                        "%s: no volume has the key file %s: without it mongod does not start"
-                            .formatted(container, path),
-                        "Mount the Secret with the key there, unless the image has it")));
+        .ifPresent(path ->
+            findings.add(
+                CheckCode.KEY_FILE.warning(
+                    set.item(),
+                    "%s: no volume has the key file %s: without it mongod does not start"
+                        .formatted(container, path),
+                    "Mount the Secret with the key there, unless the image has it")));
     set.keeper().ifPresent(sidecar -> findings.addAll(sidecar(set, sidecar)));
     return findings.stream();
   }

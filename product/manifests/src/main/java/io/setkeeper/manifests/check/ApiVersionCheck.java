@@ -26,14 +26,13 @@ final class ApiVersionCheck {
   static Stream<Diagnostic> ofObjects(Scope scope) {
     return scope.objects().items().stream()
         .filter(item -> !item.isCustom() && !item.is("Event"))
-        .flatMap(
-            item ->
-                Kind.named(item.kind())
-                    .map(Kind::apiVersion)
-                    .or(() -> Optional.ofNullable(WORKLOADS.get(item.kind())))
-                    .filter(current -> !wasServed(item, current))
-                    .map(current -> finding(item, current))
-                    .stream());
+        .flatMap(item ->
+            Kind.named(item.kind())
+                .map(Kind::apiVersion)
+                .or(() -> Optional.ofNullable(WORKLOADS.get(item.kind())))
+                .filter(current -> !wasServed(item, current))
+                .map(current -> finding(item, current))
+                .stream());
   }
 
   private static boolean wasServed(Item item, String current) {

@@ -29,15 +29,14 @@ final class BackupCheck implements Check {
   private static Stream<Diagnostic> ofContainers(DeclaredSet set) {
     return set.template().containers().stream()
         .filter(Container::isBackup)
-        .flatMap(
-            container ->
-                finding(set, container)
-                    .or(() -> eviction(set, container))
-                    .or(() -> sizeLimit(set, container))
-                    .or(() -> tooFewMembers(set))
-                    .or(() -> workSpace(set, container))
-                    .or(() -> seed(set, container))
-                    .stream());
+        .flatMap(container ->
+            finding(set, container)
+                .or(() -> eviction(set, container))
+                .or(() -> sizeLimit(set, container))
+                .or(() -> tooFewMembers(set))
+                .or(() -> workSpace(set, container))
+                .or(() -> seed(set, container))
+                .stream());
   }
 
   private static Optional<Diagnostic> seed(DeclaredSet set, Container backup) {
@@ -45,17 +44,14 @@ final class BackupCheck implements Check {
         it -> it.tree().path("envFrom").findValues("name");
     return set.template()
         .seed()
-        .filter(
-            it ->
-                !it.image().equals(backup.image())
-                    || !secrets.apply(it).equals(secrets.apply(backup)))
-        .map(
-            it ->
-                CheckCode.BACKUP.warning(
-                    set.item(),
-                    "container %s has another image or other Secrets than container %s: new members may not start from the backup"
-                        .formatted(it.name(), backup.name()),
-                    "Run setkeeper modernize, which copies them"));
+        .filter(it ->
+            !it.image().equals(backup.image()) || !secrets.apply(it).equals(secrets.apply(backup)))
+        .map(it ->
+            CheckCode.BACKUP.warning(
+                set.item(),
+                "container %s has another image or other Secrets than container %s: new members may not start from the backup"
+                    .formatted(it.name(), backup.name()),
+                "Run setkeeper modernize, which copies them"));
   }
 
   /** The members of another site may make a lock harmless. */
@@ -64,10 +60,9 @@ final class BackupCheck implements Check {
     return SpareMember.missingIn(statefulSet)
         .filter(_ -> statefulSet.at("/spec/replicas").asInt(0) > 0)
         .filter(_ -> !statefulSet.at("/metadata/annotations").has(Annotations.JOIN_SEEDS))
-        .map(
-            remedy ->
-                CheckCode.BACKUP.warning(
-                    set.item(), "it has no member to spare, so it takes no base backups", remedy));
+        .map(remedy ->
+            CheckCode.BACKUP.warning(
+                set.item(), "it has no member to spare, so it takes no base backups", remedy));
   }
 
   private static Optional<Diagnostic> workSpace(DeclaredSet set, Container container) {
@@ -81,48 +76,43 @@ final class BackupCheck implements Check {
             : size > 0 && size < data;
     return BackupDisk.volumeFor(data)
         .filter(_ -> isSmall && !container.hasVariable("SETKEEPER_BACKUP_SNAPSHOT_CLASS"))
-        .filter(
-            _ ->
-                BackupDisk.needsCopy(
-                    BackupContainer.hasRestoreTest(container.tree()), set.mongod().image()))
-        .map(
-            wanted ->
-                CheckCode.BACKUP.warning(
-                    set.item(),
-                    "backups copy up to %s to %s, and fail once the data has outgrown it"
-                        .formatted(
-                            Quantity.of(data),
-                            size > 0 ? "a smaller work volume" : "the node's disk"),
-                    BackupDisk.remedy(wanted.text())));
+        .filter(_ ->
+            BackupDisk.needsCopy(
+                BackupContainer.hasRestoreTest(container.tree()), set.mongod().image()))
+        .map(wanted ->
+            CheckCode.BACKUP.warning(
+                set.item(),
+                "backups copy up to %s to %s, and fail once the data has outgrown it"
+                    .formatted(
+                        Quantity.of(data), size > 0 ? "a smaller work volume" : "the node's disk"),
+                BackupDisk.remedy(wanted.text())));
   }
 
   private static Optional<Diagnostic> sizeLimit(DeclaredSet set, Container container) {
     Optional<Quantity> known = container.variable(BackupDisk.VOLUME_LIMIT).flatMap(Quantity::parse);
     return BackupDisk.sizeLimit(set.pod(), container.tree())
         .filter(limit -> known.filter(it -> it.compareTo(limit) <= 0).isEmpty())
-        .map(
-            limit ->
-                CheckCode.BACKUP.warning(
-                    set.item(),
-                    ("container %s does not know that its work directory has a sizeLimit of"
-                            + " %s: a large backup gets the pod evicted, with its mongod")
-                        .formatted(container.name(), limit.text()),
-                    "Give it the variable %s with the value \"%d\""
-                        .formatted(BackupDisk.VOLUME_LIMIT, limit.bytes())));
+        .map(limit ->
+            CheckCode.BACKUP.warning(
+                set.item(),
+                ("container %s does not know that its work directory has a sizeLimit of"
+                        + " %s: a large backup gets the pod evicted, with its mongod")
+                    .formatted(container.name(), limit.text()),
+                "Give it the variable %s with the value \"%d\""
+                    .formatted(BackupDisk.VOLUME_LIMIT, limit.bytes())));
   }
 
   private static Optional<Diagnostic> eviction(DeclaredSet set, Container container) {
     return BackupDisk.limited(set.pod())
         .filter(_ -> BackupDisk.isOnNode(set.pod(), container.tree()))
         .filter(_ -> !container.hasVariable(BackupDisk.LIMIT))
-        .map(
-            _ ->
-                CheckCode.BACKUP.warning(
-                    set.item(),
-                    ("container %s does not know the pod's limit of ephemeral-storage: a large"
-                            + " backup gets the pod evicted, with its mongod")
-                        .formatted(container.name()),
-                    "Run setkeeper modernize, which adds the variable " + BackupDisk.LIMIT));
+        .map(_ ->
+            CheckCode.BACKUP.warning(
+                set.item(),
+                ("container %s does not know the pod's limit of ephemeral-storage: a large"
+                        + " backup gets the pod evicted, with its mongod")
+                    .formatted(container.name()),
+                "Run setkeeper modernize, which adds the variable " + BackupDisk.LIMIT));
   }
 
   private static Optional<Diagnostic> finding(DeclaredSet set, Container container) {
@@ -138,11 +128,10 @@ final class BackupCheck implements Check {
               "Give container %s the image %s".formatted(container.name(), image)));
     }
     return BackupSupport.obstacle(set.pod(), set.member())
-        .map(
-            why ->
-                CheckCode.BACKUP.error(
-                    set.item(),
-                    "container %s can't make backups: %s".formatted(container.name(), why),
-                    "Remove the container, or correct that before the members have data"));
+        .map(why ->
+            CheckCode.BACKUP.error(
+                set.item(),
+                "container %s can't make backups: %s".formatted(container.name(), why),
+                "Remove the container, or correct that before the members have data"));
   }
 }

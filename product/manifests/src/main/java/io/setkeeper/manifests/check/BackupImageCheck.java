@@ -23,15 +23,13 @@ final class BackupImageCheck implements Check {
             .filter(
                 image -> BackupImageName.beside(image).filter(BackupImageName::isLocal).isEmpty());
     return pushed.stream()
-        .flatMap(
-            sidecar ->
-                set.template().initContainers().stream()
-                    .filter(Container::installsBackup)
-                    .flatMap(
-                        program ->
-                            BackupImageName.isLocal(program.image())
-                                ? Stream.of(finding(set, program, sidecar))
-                                : unpinned(set, program, sidecar)));
+        .flatMap(sidecar ->
+            set.template().initContainers().stream()
+                .filter(Container::installsBackup)
+                .flatMap(program ->
+                    BackupImageName.isLocal(program.image())
+                        ? Stream.of(finding(set, program, sidecar))
+                        : unpinned(set, program, sidecar)));
   }
 
   /** The name is derived from the sidecar's, but the digest can't be. */

@@ -12,12 +12,11 @@ final class CacheCheck implements Check {
   public Stream<Diagnostic> findings(DeclaredSet set, Scope scope) {
     String limit = Json.text(set.mongod().tree(), "resources", "limits", "memory");
     return set.member().cacheAbove(limit).stream()
-        .map(
-            it ->
-                CheckCode.CACHE_SIZE.error(
-                    set.item(),
-                    "a cache of %s GB does not fit into the memory limit of %s, so mongod is killed when it fills"
-                        .formatted(it, limit),
-                    "Remove --wiredTigerCacheSizeGB, so that mongod takes about half of the limit, or raise the limit"));
+        .map(it ->
+            CheckCode.CACHE_SIZE.error(
+                set.item(),
+                "a cache of %s GB does not fit into the memory limit of %s, so mongod is killed when it fills"
+                    .formatted(it, limit),
+                "Remove --wiredTigerCacheSizeGB, so that mongod takes about half of the limit, or raise the limit"));
   }
 }

@@ -156,11 +156,10 @@ public final class Checks {
       Check check, DeclaredSet set, Scope seen, Scope written) {
     return check
         .findings(set, seen)
-        .map(
-            it ->
-                recommendsModernize(it) && asWritten(check, set, written).noneMatch(it::equals)
-                    ? byHand(it)
-                    : it);
+        .map(it ->
+            recommendsModernize(it) && asWritten(check, set, written).noneMatch(it::equals)
+                ? byHand(it)
+                : it);
   }
 
   private static boolean recommendsModernize(Diagnostic finding) {

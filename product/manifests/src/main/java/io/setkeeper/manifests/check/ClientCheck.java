@@ -26,19 +26,17 @@ final class ClientCheck implements Check {
     List<PolicyRule> rules = PolicyRule.all(set, policies, Direction.INGRESS);
     if (rules.stream().noneMatch(rule -> rule.isForAll() && rule.allows(set.port()))) {
       ClientAccess.outside(set, scope.objects())
-          .forEach(
-              service ->
-                  findings.add(
-                      CheckCode.NETWORK_POLICY.warning(
-                          policies.getFirst(),
-                          "it cuts off the clients that come through %s".formatted(service),
-                          "Add a rule without `from` for port %d".formatted(set.port()))));
+          .forEach(service ->
+              findings.add(
+                  CheckCode.NETWORK_POLICY.warning(
+                      policies.getFirst(),
+                      "it cuts off the clients that come through %s".formatted(service),
+                      "Add a rule without `from` for port %d".formatted(set.port()))));
     }
     List<String> closed =
         ClientAccess.otherPorts(set).stream()
-            .filter(
-                port ->
-                    rules.stream().noneMatch(rule -> !rule.isOnlyForProbes() && rule.allows(port)))
+            .filter(port ->
+                rules.stream().noneMatch(rule -> !rule.isOnlyForProbes() && rule.allows(port)))
             .map(Port::toString)
             .toList();
     if (!closed.isEmpty()) {

@@ -29,9 +29,8 @@ final class ClusterAccessCheck implements Check {
         .filter(it -> it.is(ClusterRole.CONFIG))
         .limit(1)
         .filter(config -> config.member().gaps().isEmpty() && set.member().gaps().isEmpty())
-        .flatMap(
-            config ->
-                Stream.of(auth(set, config), key(set, config, scope.objects()), tls(set, config)))
+        .flatMap(config ->
+            Stream.of(auth(set, config), key(set, config, scope.objects()), tls(set, config)))
         .flatMap(Optional::stream);
   }
 
@@ -56,12 +55,11 @@ final class ClusterAccessCheck implements Check {
     }
     List<String> texts =
         Stream.of(own.get(), theirs.get())
-            .flatMap(
-                it ->
-                    objects
-                        .find("Secret", it.secret(), set.item())
-                        .flatMap(secret -> KeyText.in(secret.tree(), it.key()))
-                        .stream())
+            .flatMap(it ->
+                objects
+                    .find("Secret", it.secret(), set.item())
+                    .flatMap(secret -> KeyText.in(secret.tree(), it.key()))
+                    .stream())
             .map(text -> text.replaceAll("\\s", ""))
             .filter(text -> text.matches("[A-Za-z0-9+/=]+"))
             .toList();

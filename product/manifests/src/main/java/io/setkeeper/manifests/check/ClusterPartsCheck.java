@@ -57,14 +57,13 @@ final class ClusterPartsCheck implements Check {
     return set.member()
         .setName()
         .filter(name -> other.member().setName().equals(Optional.of(name)))
-        .map(
-            name ->
-                CheckCode.CLUSTER_PARTS.error(
-                    set.item(),
-                    ("%s has the replica set name %s, too, and names must be unique in a sharded"
-                            + " cluster")
-                        .formatted(other.item(), name),
-                    "Give the new set the name of its StatefulSet as --replSet"));
+        .map(name ->
+            CheckCode.CLUSTER_PARTS.error(
+                set.item(),
+                ("%s has the replica set name %s, too, and names must be unique in a sharded"
+                        + " cluster")
+                    .formatted(other.item(), name),
+                "Give the new set the name of its StatefulSet as --replSet"));
   }
 
   private static Diagnostic missing(DeclaredSet set, ClusterRole role) {

@@ -35,27 +35,25 @@ final class ClusterRoleCheck implements Check {
   private static Optional<Diagnostic> label(DeclaredSet set) {
     return set.cluster()
         .filter(name -> !name.equals(set.labels().get(Labels.CLUSTER)))
-        .map(
-            name ->
-                CheckCode.CLUSTER_LABEL.warning(
-                    set.item(),
-                    ("its pods lack the label %s: %s, which the cluster's NetworkPolicies require"
-                            + " to allow their traffic")
-                        .formatted(Labels.CLUSTER, name),
-                    "Write it into spec.template.metadata.labels, but not into the selector"));
+        .map(name ->
+            CheckCode.CLUSTER_LABEL.warning(
+                set.item(),
+                ("its pods lack the label %s: %s, which the cluster's NetworkPolicies require"
+                        + " to allow their traffic")
+                    .formatted(Labels.CLUSTER, name),
+                "Write it into spec.template.metadata.labels, but not into the selector"));
   }
 
   private static Optional<Diagnostic> port(DeclaredSet set) {
     return set.member()
         .option("--shardsvr", "--configsvr")
         .filter(_ -> lacks(set, "--port"))
-        .map(
-            role ->
-                CheckCode.CLUSTER_PORT.warning(
-                    set.item(),
-                    "mongod has no --port, and %s changes the default from 27017 to %d"
-                        .formatted(role.flag(), set.port()),
-                    "Add --port 27017. If the set runs already, name the port that its members have now"));
+        .map(role ->
+            CheckCode.CLUSTER_PORT.warning(
+                set.item(),
+                "mongod has no --port, and %s changes the default from 27017 to %d"
+                    .formatted(role.flag(), set.port()),
+                "Add --port 27017. If the set runs already, name the port that its members have now"));
   }
 
   private static Optional<Diagnostic> directory(DeclaredSet set) {
@@ -87,12 +85,10 @@ final class ClusterRoleCheck implements Check {
         set.is(ClusterRole.ROUTER)
             ? named.declarations()
             : Stream.of(Principal.Kind.values())
-                .flatMap(
-                    kind ->
-                        named.secrets(kind).stream()
-                            .flatMap(
-                                name -> scope.objects().find("Secret", name, set.item()).stream())
-                            .filter(secret -> isForApplications(kind, secret)))
+                .flatMap(kind ->
+                    named.secrets(kind).stream()
+                        .flatMap(name -> scope.objects().find("Secret", name, set.item()).stream())
+                        .filter(secret -> isForApplications(kind, secret)))
                 .map(Item::name)
                 .toList();
     return !secrets.isEmpty()
@@ -112,10 +108,9 @@ final class ClusterRoleCheck implements Check {
       Declaration declared = Declarations.read(kind, secret.tree());
       return Stream.concat(
               Stream.of(declared.principal()).filter(it -> !it.isUser()), declared.roles().stream())
-          .anyMatch(
-              role ->
-                  !List.of("admin", "config", "local").contains(role.database())
-                      || role.name().equals("readWriteAnyDatabase"));
+          .anyMatch(role ->
+              !List.of("admin", "config", "local").contains(role.database())
+                  || role.name().equals("readWriteAnyDatabase"));
     } catch (UnusableManifest invalidOrEncrypted) {
       return false;
     }

@@ -55,33 +55,30 @@ final class ExternalCheck implements Check {
   private static Optional<Diagnostic> protection(DeclaredSet set) {
     return ExternalRoutes.lacks(set)
         .filter(_ -> set.member().gaps().isEmpty())
-        .map(
-            lack ->
-                CheckCode.EXTERNAL.error(
-                    set.item(),
-                    (set.is(ClusterRole.ROUTER)
-                            ? "it has %s, but mongos %s"
-                            : "it has %s, but mongod %s: the sidecar sets no horizons")
-                        .formatted(Annotations.EXTERNAL, lack.cause()),
-                    "Run %s. Until then, do not expose the pods outside the cluster"
-                        .formatted(lack.remedy())));
+        .map(lack ->
+            CheckCode.EXTERNAL.error(
+                set.item(),
+                (set.is(ClusterRole.ROUTER)
+                        ? "it has %s, but mongos %s"
+                        : "it has %s, but mongod %s: the sidecar sets no horizons")
+                    .formatted(Annotations.EXTERNAL, lack.cause()),
+                "Run %s. Until then, do not expose the pods outside the cluster"
+                    .formatted(lack.remedy())));
   }
 
   private static Optional<Diagnostic> addresses(DeclaredSet set, ExternalAccess access) {
     ExternalServices pods = ExternalRoutes.of(set);
     return pods.ordinals().stream()
-        .filter(
-            ordinal ->
-                access.patterns(Set.of()).values().stream()
-                    .anyMatch(it -> it.address(ordinal).isEmpty()))
+        .filter(ordinal ->
+            access.patterns(Set.of()).values().stream()
+                .anyMatch(it -> it.address(ordinal).isEmpty()))
         .findFirst()
-        .map(
-            ordinal ->
-                CheckCode.EXTERNAL.error(
-                    set.item(),
-                    "%s has no address for %s, and every member needs one"
-                        .formatted(Annotations.EXTERNAL, pods.pod(ordinal)),
-                    "Add its address, or write a pattern with {ordinal}"));
+        .map(ordinal ->
+            CheckCode.EXTERNAL.error(
+                set.item(),
+                "%s has no address for %s, and every member needs one"
+                    .formatted(Annotations.EXTERNAL, pods.pod(ordinal)),
+                "Add its address, or write a pattern with {ordinal}"));
   }
 
   private static Optional<Diagnostic> services(DeclaredSet set, Scope scope) {
@@ -106,13 +103,11 @@ final class ExternalCheck implements Check {
 
   private static Optional<Diagnostic> policy(DeclaredSet set, Scope scope) {
     return ExternalPolicy.obstacle(set, scope.objects())
-        .map(
-            policy ->
-                CheckCode.NETWORK_POLICY.warning(
-                    policy,
-                    "it blocks external clients that connect through the pods' Services",
-                    "Add a rule for port %d, without `from` or with an ipBlock"
-                        .formatted(set.port())));
+        .map(policy ->
+            CheckCode.NETWORK_POLICY.warning(
+                policy,
+                "it blocks external clients that connect through the pods' Services",
+                "Add a rule for port %d, without `from` or with an ipBlock".formatted(set.port())));
   }
 
   private static Optional<Diagnostic> leftOver(DeclaredSet set, Scope scope) {
@@ -153,10 +148,9 @@ final class ExternalCheck implements Check {
             pods.ordinals().stream()
                 .filter(ordinal -> pattern.address(ordinal).isEmpty())
                 .findFirst()
-                .map(
-                    it ->
-                        wrongNames(
-                            set, Annotations.MEMBER_NAMES + " has no address for " + pods.pod(it))),
+                .map(it ->
+                    wrongNames(
+                        set, Annotations.MEMBER_NAMES + " has no address for " + pods.pod(it))),
             services(set, scope),
             policy(set, scope))
         .flatMap(Optional::stream);

@@ -33,16 +33,15 @@ final class InitiatorCheck implements Check {
     return set.template().allContainers().stream()
         .filter(container -> !container.isSidecar())
         .filter(container -> initiates(container, set, scope))
-        .map(
-            container ->
-                finding(
-                    set.item(),
-                    "container %s forms the replica set, too, and so there can be two sets"
-                        .formatted(container.name()),
-                    container.hasVariable(MongodSpec.BITNAMI)
-                        ? "Migrate it with %s. Or use the official image, mongo, with the command mongod --replSet NAME"
-                            .formatted(UnmanagedSets.joinCommand(set.item()))
-                        : "Remove that container, or what initiates the set in it"));
+        .map(container ->
+            finding(
+                set.item(),
+                "container %s forms the replica set, too, and so there can be two sets"
+                    .formatted(container.name()),
+                container.hasVariable(MongodSpec.BITNAMI)
+                    ? "Migrate it with %s. Or use the official image, mongo, with the command mongod --replSet NAME"
+                        .formatted(UnmanagedSets.joinCommand(set.item()))
+                    : "Remove that container, or what initiates the set in it"));
   }
 
   private static boolean initiates(Container container, DeclaredSet set, Scope scope) {
@@ -57,28 +56,25 @@ final class InitiatorCheck implements Check {
     return container.mounts().stream()
         .filter(m -> words.stream().anyMatch(word -> word.contains(Json.text(m, "mountPath"))))
         .flatMap(mount -> set.template().volume(Json.text(mount, "name")).stream())
-        .flatMap(
-            volume ->
-                scope
-                    .objects()
-                    .find("ConfigMap", Json.text(volume, "configMap", "name"), set.item())
-                    .stream())
+        .flatMap(volume ->
+            scope
+                .objects()
+                .find("ConfigMap", Json.text(volume, "configMap", "name"), set.item())
+                .stream())
         .flatMap(configMap -> Fields.strings(configMap.tree(), "data").values().stream());
   }
 
   private static Stream<Diagnostic> hooks(DeclaredSet set) {
     return set.template().allContainers().stream()
-        .filter(
-            container ->
-                Fields.texts(container.tree(), "lifecycle", "postStart", "exec", "command").stream()
-                    .anyMatch(word -> INITIATES.matcher(word).find()))
-        .map(
-            container ->
-                finding(
-                    set.item(),
-                    "the postStart hook of container %s forms the replica set, too"
-                        .formatted(container.name()),
-                    "Remove the hook"));
+        .filter(container ->
+            Fields.texts(container.tree(), "lifecycle", "postStart", "exec", "command").stream()
+                .anyMatch(word -> INITIATES.matcher(word).find()))
+        .map(container ->
+            finding(
+                set.item(),
+                "the postStart hook of container %s forms the replica set, too"
+                    .formatted(container.name()),
+                "Remove the hook"));
   }
 
   private static Stream<Diagnostic> jobs(DeclaredSet set, Scope scope) {
@@ -86,12 +82,11 @@ final class InitiatorCheck implements Check {
         .flatMap(kind -> scope.objects().items(kind))
         .filter(job -> scope.objects().together(job, set.item()))
         .filter(job -> mentions(job.tree(), set.name()))
-        .map(
-            job ->
-                finding(
-                    job,
-                    "it forms the replica set of StatefulSet %s, too".formatted(set.name()),
-                    "Remove it"));
+        .map(job ->
+            finding(
+                job,
+                "it forms the replica set of StatefulSet %s, too".formatted(set.name()),
+                "Remove it"));
   }
 
   private static boolean mentions(JsonNode job, String set) {

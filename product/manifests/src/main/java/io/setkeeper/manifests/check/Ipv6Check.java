@@ -17,11 +17,10 @@ final class Ipv6Check implements Check {
     return new Ipv6Options(set.member())
         .remedy().stream()
             .map(remedy -> remedy + " (docs/deploy/networking.md#ipv6)")
-            .flatMap(
-                remedy ->
-                    ClientAccess.services(set, scope.objects())
-                        .filter(service -> new AddressFamilies(service.tree()).includeIpv6())
-                        .map(service -> finding(set, service, remedy)));
+            .flatMap(remedy ->
+                ClientAccess.services(set, scope.objects())
+                    .filter(service -> new AddressFamilies(service.tree()).includeIpv6())
+                    .map(service -> finding(set, service, remedy)));
   }
 
   private static Diagnostic finding(DeclaredSet set, Item service, String remedy) {

@@ -20,37 +20,31 @@ final class KeyFileCheck implements Check {
   public Stream<Diagnostic> findings(DeclaredSet set, Scope scope) {
     return set.member().option("--keyFile").filter(MongodOption::known).stream()
         .map(MongodOption::value)
-        .flatMap(
-            path ->
-                set.member().mount(set.pod(), path).stream()
-                    .flatMap(
-                        mount ->
-                            Stream.concat(
-                                new KeyFileAccess(set.pod(), set.member())
-                                        .fault()
-                                        .flatMap(it -> error(set, it.cause(), it.remedy()))
-                                        .stream(),
-                                content(set, mount, path, scope.objects()).stream())));
+        .flatMap(path ->
+            set.member().mount(set.pod(), path).stream()
+                .flatMap(mount ->
+                    Stream.concat(
+                        new KeyFileAccess(set.pod(), set.member())
+                            .fault().flatMap(it -> error(set, it.cause(), it.remedy())).stream(),
+                        content(set, mount, path, scope.objects()).stream())));
   }
 
   private static Optional<Diagnostic> content(
       DeclaredSet set, MongodSpec.Mount mount, String path, Bundle objects) {
     return SecretEntry.ofFile(set.pod(), set.mongod(), path)
         .filter(entry -> !Json.has(mount.volume(), "emptyDir") || entry.isCopied(set.pod()))
-        .flatMap(
-            entry ->
-                objects
-                    .find("Secret", entry.secret(), set.item())
-                    .flatMap(secret -> KeyText.in(secret.tree(), entry.key()))
-                    .flatMap(KeyText::fault)
-                    .flatMap(
-                        fault ->
-                            error(
-                                set,
-                                "the key file %s, from entry %s of Secret %s, %s, so mongod does not start"
-                                    .formatted(path, entry.key(), entry.secret(), fault),
-                                "Write a key of 6 to 1024 characters of base64: openssl rand -base64"
-                                    + " 756 prints one")));
+        .flatMap(entry ->
+            objects
+                .find("Secret", entry.secret(), set.item())
+                .flatMap(secret -> KeyText.in(secret.tree(), entry.key()))
+                .flatMap(KeyText::fault)
+                .flatMap(fault ->
+                    error(
+                        set,
+                        "the key file %s, from entry %s of Secret %s, %s, so mongod does not start"
+                            .formatted(path, entry.key(), entry.secret(), fault),
+                        "Write a key of 6 to 1024 characters of base64: openssl rand -base64"
+                            + " 756 prints one")));
   }
 
   private static Optional<Diagnostic> error(DeclaredSet set, String problem, String remedy) {

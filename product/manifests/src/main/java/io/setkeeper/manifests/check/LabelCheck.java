@@ -36,15 +36,14 @@ final class LabelCheck implements Check {
         .filter(other -> !other.name().equals(set.name()))
         .filter(other -> scope.objects().together(other.item(), set.item()))
         .filter(other -> Fields.matches(own, other.labels()))
-        .map(
-            other ->
-                CheckCode.SHARED_LABELS.warning(
-                    set.item(),
-                    ("its labels %s also select the pods of StatefulSet %s: Services, budgets and"
-                            + " policies of one set apply to the other, too")
-                        .formatted(own, other.name()),
-                    "Give each set its own label, such as %s: %s: setkeeper modernize does"
-                            .formatted(Labels.STATEFUL_SET, set.name())
-                        + " that"));
+        .map(other ->
+            CheckCode.SHARED_LABELS.warning(
+                set.item(),
+                ("its labels %s also select the pods of StatefulSet %s: Services, budgets and"
+                        + " policies of one set apply to the other, too")
+                    .formatted(own, other.name()),
+                "Give each set its own label, such as %s: %s: setkeeper modernize does"
+                        .formatted(Labels.STATEFUL_SET, set.name())
+                    + " that"));
   }
 }

@@ -24,51 +24,43 @@ final class MaintenanceCheck implements Check {
   private static Stream<Diagnostic> placement(DeclaredSet set, Scope scope) {
     return MaintenanceCronJob.placementUpdate(set, scope.objects()).stream()
         .filter(_ -> MaintenanceAnnotations.isScheduled(set.item().tree()))
-        .map(
-            it ->
-                CheckCode.MAINTENANCE.warning(
-                    it.item(),
-                    "its pods may not start, because they don't have " + it.what(),
-                    "Update it: setkeeper modernize. To keep the difference, annotate it with %s: \"true\""
-                        .formatted(MaintenanceCronJob.OWN_PLACEMENT)));
+        .map(it ->
+            CheckCode.MAINTENANCE.warning(
+                it.item(),
+                "its pods may not start, because they don't have " + it.what(),
+                "Update it: setkeeper modernize. To keep the difference, annotate it with %s: \"true\""
+                    .formatted(MaintenanceCronJob.OWN_PLACEMENT)));
   }
 
   private static Stream<Diagnostic> policy(DeclaredSet set, Scope scope) {
     return Stream.concat(
         Stream.concat(
                 MaintenanceAnnotations.errors(set.item().tree()).stream(), tooSmallMaximum(set))
-            .map(
-                error ->
-                    CheckCode.MAINTENANCE.warning(
-                        set.item(), "the annotation " + error, "Correct or remove it")),
+            .map(error ->
+                CheckCode.MAINTENANCE.warning(
+                    set.item(), "the annotation " + error, "Correct or remove it")),
         MaintenancePermissions.role(set, scope.objects()).stream()
-            .flatMap(
-                role ->
-                    MaintenancePermissions.firstMissing(role, set, scope.objects()).stream()
-                        .map(
-                            missing ->
-                                CheckCode.MAINTENANCE.warning(
-                                    role,
-                                    "the maintenance CronJob lacks the permission to " + missing,
-                                    "Update the Role: setkeeper modernize"))));
+            .flatMap(role ->
+                MaintenancePermissions.firstMissing(role, set, scope.objects()).stream()
+                    .map(missing ->
+                        CheckCode.MAINTENANCE.warning(
+                            role,
+                            "the maintenance CronJob lacks the permission to " + missing,
+                            "Update the Role: setkeeper modernize"))));
   }
 
   private static Stream<String> tooSmallMaximum(DeclaredSet set) {
     Optional<Quantity> largest =
         set.pvcs().stream()
-            .flatMap(
-                it ->
-                    Quantity.parse(Json.text(it, "spec", "resources", "requests", "storage"))
-                        .stream())
+            .flatMap(it ->
+                Quantity.parse(Json.text(it, "spec", "resources", "requests", "storage")).stream())
             .max(Comparator.naturalOrder());
     return Quantity.parse(Meta.annotation(set.item().tree(), MaintenanceAnnotations.MAX_STORAGE))
         .stream()
-        .flatMap(
-            maximum ->
-                largest.filter(it -> it.compareTo(maximum) > 0).stream()
-                    .map(
-                        size ->
-                            "%s=%s is less than the volumes' %s"
-                                .formatted(MaintenanceAnnotations.MAX_STORAGE, maximum, size)));
+        .flatMap(maximum ->
+            largest.filter(it -> it.compareTo(maximum) > 0).stream()
+                .map(size ->
+                    "%s=%s is less than the volumes' %s"
+                        .formatted(MaintenanceAnnotations.MAX_STORAGE, maximum, size)));
   }
 }

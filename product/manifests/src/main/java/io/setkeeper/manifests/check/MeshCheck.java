@@ -55,10 +55,9 @@ final class MeshCheck implements Check {
         .filter(rule -> areAll && rule.allows(set.port()))
         .findFirst()
         .map(rule -> CheckCode.NETWORK_POLICY.error(rule.policy(), problem, remedy))
-        .or(
-            () ->
-                first(policies, direction)
-                    .map(it -> CheckCode.NETWORK_POLICY.warning(it, problem, remedy)));
+        .or(() ->
+            first(policies, direction)
+                .map(it -> CheckCode.NETWORK_POLICY.warning(it, problem, remedy)));
   }
 
   /** Some network plugins let the probes pass all the same. */
@@ -68,13 +67,12 @@ final class MeshCheck implements Check {
             .anyMatch(rule -> sources.stream().anyMatch(rule::letsProbesIn))
         ? Optional.empty()
         : first(policies, Direction.INGRESS)
-            .map(
-                policy ->
-                    CheckCode.NETWORK_POLICY.warning(
-                        policy,
-                        "it may keep out the kubelet's probes and hooks: under Istio's ambient mode, they come from "
-                            + sources.getFirst(),
-                        "Add a rule with that ipBlock"));
+            .map(policy ->
+                CheckCode.NETWORK_POLICY.warning(
+                    policy,
+                    "it may keep out the kubelet's probes and hooks: under Istio's ambient mode, they come from "
+                        + sources.getFirst(),
+                    "Add a rule with that ipBlock"));
   }
 
   /** The addresses from which the probes may come. */

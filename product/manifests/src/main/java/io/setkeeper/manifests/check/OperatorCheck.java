@@ -35,14 +35,13 @@ public final class OperatorCheck implements Check {
   @Override
   public Stream<Diagnostic> findings(DeclaredSet set, Scope scope) {
     return operator(set.item().tree()).stream()
-        .map(
-            operator ->
-                CheckCode.OPERATOR.error(
-                    set.item(),
-                    ("it belongs to %s, which reverts changes to it and manages the replica set"
-                            + " itself")
-                        .formatted(operator),
-                    remedy(set.item())));
+        .map(operator ->
+            CheckCode.OPERATOR.error(
+                set.item(),
+                ("it belongs to %s, which reverts changes to it and manages the replica set"
+                        + " itself")
+                    .formatted(operator),
+                remedy(set.item())));
   }
 
   /** The operator that a StatefulSet belongs to. */
@@ -52,9 +51,8 @@ public final class OperatorCheck implements Check {
         .filter(owner -> OWNERS.contains(Json.text(owner, "kind")))
         .map(owner -> "%s %s".formatted(Json.text(owner, "kind"), Json.text(owner, "name")))
         .findFirst()
-        .or(
-            () ->
-                Optional.ofNullable(labels.get(WellKnownKeys.MANAGED_BY))
-                    .filter(manager -> manager.contains("operator")));
+        .or(() ->
+            Optional.ofNullable(labels.get(WellKnownKeys.MANAGED_BY))
+                .filter(manager -> manager.contains("operator")));
   }
 }

@@ -23,30 +23,26 @@ final class OplogCheck implements Check {
     List<Diagnostic> found = new ArrayList<>();
     oplog
         .errors()
-        .forEach(
-            it ->
-                found.add(
-                    CheckCode.OPLOG_SETTINGS.warning(set.item(), it, "Correct or remove it")));
+        .forEach(it ->
+            found.add(CheckCode.OPLOG_SETTINGS.warning(set.item(), it, "Correct or remove it")));
     largestVolume(set)
         .filter(it -> bytes > it.bytes() / 2)
-        .ifPresent(
-            it ->
-                found.add(
-                    CheckCode.OPLOG_SETTINGS.warning(
-                        set.item(),
-                        "an oplog of %s would take more than half of a volume of %s"
-                            .formatted(Quantity.of(bytes), it),
-                        "Use a smaller oplog, or larger volumes")));
+        .ifPresent(it ->
+            found.add(
+                CheckCode.OPLOG_SETTINGS.warning(
+                    set.item(),
+                    "an oplog of %s would take more than half of a volume of %s"
+                        .formatted(Quantity.of(bytes), it),
+                    "Use a smaller oplog, or larger volumes")));
     oplog
         .missingOption(set.member())
-        .ifPresent(
-            it ->
-                found.add(
-                    CheckCode.OPLOG_SETTINGS.warning(
-                        set.item(),
-                        "mongod lacks %s, so it does not start with the declared retention"
-                            .formatted(it),
-                        "Add the option: setkeeper modernize")));
+        .ifPresent(it ->
+            found.add(
+                CheckCode.OPLOG_SETTINGS.warning(
+                    set.item(),
+                    "mongod lacks %s, so it does not start with the declared retention"
+                        .formatted(it),
+                    "Add the option: setkeeper modernize")));
     return found.stream();
   }
 

@@ -53,21 +53,19 @@ public final class PrivilegeCheck {
     Optional<Item> fixable = OwnPodsOnly.step(set, bundle).map(Step::item);
     return Stream.concat(
         fixable.stream()
-            .map(
-                role ->
-                    CheckCode.POD_PERMISSIONS.warning(
-                        role,
-                        "its permission to patch pods does not name the pods of " + set.item(),
-                        "Name them: setkeeper modernize. If a kustomization renames the set, its"
-                            + " sidecars can't label their pods: docs/deploy/kustomize.md#rename-the-set")),
+            .map(role ->
+                CheckCode.POD_PERMISSIONS.warning(
+                    role,
+                    "its permission to patch pods does not name the pods of " + set.item(),
+                    "Name them: setkeeper modernize. If a kustomization renames the set, its"
+                        + " sidecars can't label their pods: docs/deploy/kustomize.md#rename-the-set")),
         OwnPodsOnly.broadRoles(set, bundle)
             .filter(role -> !fixable.map(Item::tree).equals(Optional.of(role)))
-            .map(
-                role ->
-                    CheckCode.POD_PERMISSIONS.warning(
-                        set.item(),
-                        "%s %s lets its pods patch every pod of the namespace"
-                            .formatted(Meta.kind(role), Json.name(role)),
-                        "Remove that permission, or limit it to the set's pods with resourceNames")));
+            .map(role ->
+                CheckCode.POD_PERMISSIONS.warning(
+                    set.item(),
+                    "%s %s lets its pods patch every pod of the namespace"
+                        .formatted(Meta.kind(role), Json.name(role)),
+                    "Remove that permission, or limit it to the set's pods with resourceNames")));
   }
 }

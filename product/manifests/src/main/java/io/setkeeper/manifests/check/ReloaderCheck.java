@@ -31,16 +31,13 @@ final class ReloaderCheck implements Check {
             .filter(it -> new PodReferences(set.pod()).contains("ConfigMap", it));
     Stream<String> secrets =
         changedSecrets(set.template())
-            .filter(
-                name ->
-                    scope
-                        .objects()
-                        .find("Secret", name, set.item())
-                        .filter(
-                            it ->
-                                Meta.annotation(it.tree(), WellKnownKeys.RELOADER_IGNORE)
-                                    .equals("true"))
-                        .isEmpty());
+            .filter(name ->
+                scope
+                    .objects()
+                    .find("Secret", name, set.item())
+                    .filter(it ->
+                        Meta.annotation(it.tree(), WellKnownKeys.RELOADER_IGNORE).equals("true"))
+                    .isEmpty());
     return Stream.concat(
         finding(
             set,

@@ -39,17 +39,15 @@ final class RouterCheck implements Check {
     }
     if (routers.replicas() > 1) {
       ClientAccess.services(routers, scope.objects())
-          .filter(
-              it ->
-                  !HeadlessService.isHeadless(it)
-                      && !Json.text(it.tree(), "spec", "sessionAffinity").equals("ClientIP"))
-          .map(
-              service ->
-                  CheckCode.ROUTER_SERVICE.warning(
-                      service,
-                      "it spreads a client's connections over the pods of %s, but only one router knows a cursor or a transaction"
-                          .formatted(routers.item()),
-                      "Name each router's pod in the connection string, or write sessionAffinity: ClientIP"))
+          .filter(it ->
+              !HeadlessService.isHeadless(it)
+                  && !Json.text(it.tree(), "spec", "sessionAffinity").equals("ClientIP"))
+          .map(service ->
+              CheckCode.ROUTER_SERVICE.warning(
+                  service,
+                  "it spreads a client's connections over the pods of %s, but only one router knows a cursor or a transaction"
+                      .formatted(routers.item()),
+                  "Name each router's pod in the connection string, or write sessionAffinity: ClientIP"))
           .forEach(findings::add);
     }
     return findings.stream();

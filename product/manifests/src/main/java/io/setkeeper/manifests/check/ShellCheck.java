@@ -25,17 +25,15 @@ final class ShellCheck implements Check {
     String image = set.mongod().image();
     String what = call.name();
     return ShellOfMongo.missing(call.command(), image)
-        .map(
-            shell ->
-                "the %s of container %s calls %s, which image %s does not have, so it always fails"
-                    .formatted(what, set.mongod().name(), shell, image))
-        .map(
-            problem ->
-                switch (what) {
-                  case "preStop" -> CheckCode.MISSING_SHELL.warning(set.item(), problem, HOOK);
-                  case "postStart" ->
-                      CheckCode.MISSING_SHELL.error(set.item(), problem, "Remove the hook");
-                  default -> CheckCode.MISSING_SHELL.error(set.item(), problem, PROBE);
-                });
+        .map(shell ->
+            "the %s of container %s calls %s, which image %s does not have, so it always fails"
+                .formatted(what, set.mongod().name(), shell, image))
+        .map(problem ->
+            switch (what) {
+              case "preStop" -> CheckCode.MISSING_SHELL.warning(set.item(), problem, HOOK);
+              case "postStart" ->
+                  CheckCode.MISSING_SHELL.error(set.item(), problem, "Remove the hook");
+              default -> CheckCode.MISSING_SHELL.error(set.item(), problem, PROBE);
+            });
   }
 }

@@ -54,26 +54,24 @@ final class SidecarCheck implements Check {
     sidecar
         .variable(SidecarContract.POD_LABELS)
         .filter(labels -> !SidecarContract.selects(labels, set.labels()))
-        .ifPresent(
-            labels ->
-                findings.add(
-                    CheckCode.SIDECAR_LABELS.error(
-                        set.item(),
-                        "%s looks for pods with %s, and its own pods have %s"
-                            .formatted(container, labels, SidecarContract.text(set.labels())),
-                        MODERNIZE)));
+        .ifPresent(labels ->
+            findings.add(
+                CheckCode.SIDECAR_LABELS.error(
+                    set.item(),
+                    "%s looks for pods with %s, and its own pods have %s"
+                        .formatted(container, labels, SidecarContract.text(set.labels())),
+                    MODERNIZE)));
     sidecar
         .variable(SidecarContract.SERVICE)
         .filter(service -> !set.service().isEmpty() && !service.equals(set.service()))
-        .ifPresent(
-            service ->
-                findings.add(
-                    CheckCode.SIDECAR_SERVICE.error(
-                        set.item(),
-                        ("%s names the members by Service %s, but pods have names only under the"
-                                + " StatefulSet's serviceName, %s: mongod refuses such a set")
-                            .formatted(container, service, set.service()),
-                        MODERNIZE)));
+        .ifPresent(service ->
+            findings.add(
+                CheckCode.SIDECAR_SERVICE.error(
+                    set.item(),
+                    ("%s names the members by Service %s, but pods have names only under the"
+                            + " StatefulSet's serviceName, %s: mongod refuses such a set")
+                        .formatted(container, service, set.service()),
+                    MODERNIZE)));
     if (set.member().gaps().isEmpty()) {
       port(set, sidecar).forEach(findings::add);
     }

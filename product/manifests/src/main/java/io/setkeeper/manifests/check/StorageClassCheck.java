@@ -22,21 +22,19 @@ final class StorageClassCheck implements Check {
         .flatMap(pvc -> PvcStorageClasses.of(pvc).stream())
         .filter(name -> !name.isEmpty() && !scope.storageClasses().contains(name))
         .distinct()
-        .filter(
-            name ->
-                scope.complete().contains(KIND)
-                    || !name.equals(Meta.annotation(set.item().tree(), Annotations.STORAGE_CLASS)))
+        .filter(name ->
+            scope.complete().contains(KIND)
+                || !name.equals(Meta.annotation(set.item().tree(), Annotations.STORAGE_CLASS)))
         .filter(name -> scope.objects().items(KIND).noneMatch(c -> c.name().equals(name)))
-        .map(
-            name ->
-                CheckCode.STORAGE_CLASS.of(
-                    scope.missing(KIND),
-                    set.item(),
-                    ("its PVCs have StorageClass %s, which is not in %s: without it they stay"
-                            + " pending")
-                        .formatted(name, scope.place(KIND)),
-                    "Use a class of the cluster: kubectl get storageclass lists them, and"
-                        + " setkeeper modernize --storage-class NAME writes it"));
+        .map(name ->
+            CheckCode.STORAGE_CLASS.of(
+                scope.missing(KIND),
+                set.item(),
+                ("its PVCs have StorageClass %s, which is not in %s: without it they stay"
+                        + " pending")
+                    .formatted(name, scope.place(KIND)),
+                "Use a class of the cluster: kubectl get storageclass lists them, and"
+                    + " setkeeper modernize --storage-class NAME writes it"));
   }
 
   /** The findings about the classes themselves. */
@@ -44,9 +42,8 @@ final class StorageClassCheck implements Check {
     return scope
         .objects()
         .items(KIND)
-        .flatMap(
-            item ->
-                Stream.concat(provisioner(item, scope), GlusterfsClasses.findings(item, scope)));
+        .flatMap(item ->
+            Stream.concat(provisioner(item, scope), GlusterfsClasses.findings(item, scope)));
   }
 
   private static Stream<Diagnostic> provisioner(Item item, Scope scope) {
@@ -55,24 +52,22 @@ final class StorageClassCheck implements Check {
         RemovedProvisioners.gone(item)
             .filter(_ -> !RemovedProvisioners.isGlusterfs(item))
             .filter(gone -> scope.kubernetes().map(v -> v.has(gone)).orElse(true))
-            .map(
-                gone ->
-                    CheckCode.STORAGE_CLASS.warning(
-                        item,
-                        ("from Kubernetes %s on nothing provisions this class, and its PVCs"
-                                + " stay pending")
-                            .formatted(gone),
-                        "There, use --storage-class NAME with a class of the cluster (kubectl get"
-                            + " storageclass lists them)"))
+            .map(gone ->
+                CheckCode.STORAGE_CLASS.warning(
+                    item,
+                    ("from Kubernetes %s on nothing provisions this class, and its PVCs"
+                            + " stay pending")
+                        .formatted(gone),
+                    "There, use --storage-class NAME with a class of the cluster (kubectl get"
+                        + " storageclass lists them)"))
             .stream(),
         Stream.ofNullable(RemovedProvisioners.DRIVERS.get(provisioner))
-            .map(
-                driver ->
-                    CheckCode.STORAGE_CLASS.warning(
-                        item,
-                        "current versions of Kubernetes provision %s by the CSI driver %s"
-                            .formatted(provisioner, driver),
-                        "Check that the cluster has it: kubectl get csidriver " + driver)));
+            .map(driver ->
+                CheckCode.STORAGE_CLASS.warning(
+                    item,
+                    "current versions of Kubernetes provision %s by the CSI driver %s"
+                        .formatted(provisioner, driver),
+                    "Check that the cluster has it: kubectl get csidriver " + driver)));
   }
 
   /** The findings about StorageClasses whose volumes GlusterFS stores. */

@@ -100,19 +100,17 @@ public final class UnmanagedSets {
 
   private static Optional<Group> group(Item item, Bundle objects) {
     return DeclaredSet.of(item, objects)
-        .map(
-            set ->
-                new Group(
-                    item,
-                    set.mongod(),
-                    set.member().setName().or(() -> set.mongod().variable(SET_NAME)),
-                    set.keeper().isPresent()))
-        .or(
-            () ->
-                PodTemplate.of(item.tree()).containers().stream()
-                    .filter(it -> KnownImages.isMongod(it.image()) && hasScripts(it))
-                    .findFirst()
-                    .map(it -> new Group(item, it, it.variable(SET_NAME), false)));
+        .map(set ->
+            new Group(
+                item,
+                set.mongod(),
+                set.member().setName().or(() -> set.mongod().variable(SET_NAME)),
+                set.keeper().isPresent()))
+        .or(() ->
+            PodTemplate.of(item.tree()).containers().stream()
+                .filter(it -> KnownImages.isMongod(it.image()) && hasScripts(it))
+                .findFirst()
+                .map(it -> new Group(item, it, it.variable(SET_NAME), false)));
   }
 
   /** The StatefulSet whose set a group joins. Of several, it is the one with the closest name. */

@@ -11,13 +11,12 @@ final class UpdateCheck implements Check {
   @Override
   public Stream<Diagnostic> findings(DeclaredSet set, Scope scope) {
     return RollingUpdate.ofSeveralPods(set.item().tree()).stream()
-        .map(
-            update ->
-                CheckCode.MAX_UNAVAILABLE.warning(
-                    set.item(),
-                    ("with maxUnavailable %s, a rolling update may replace %d pods at a time: a"
-                            + " wrong image or certificate then stops all of them")
-                        .formatted(update.maxUnavailable(), update.pods()),
-                    "Set spec.updateStrategy.rollingUpdate.maxUnavailable to 1"));
+        .map(update ->
+            CheckCode.MAX_UNAVAILABLE.warning(
+                set.item(),
+                ("with maxUnavailable %s, a rolling update may replace %d pods at a time: a"
+                        + " wrong image or certificate then stops all of them")
+                    .formatted(update.maxUnavailable(), update.pods()),
+                "Set spec.updateStrategy.rollingUpdate.maxUnavailable to 1"));
   }
 }

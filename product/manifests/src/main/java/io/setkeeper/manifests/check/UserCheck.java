@@ -45,11 +45,10 @@ final class UserCheck implements Check {
     for (Principal.Kind kind : Principal.Kind.values()) {
       named
           .fault(kind)
-          .ifPresent(
-              fault ->
-                  findings.add(
-                      CheckCode.USERS.error(
-                          set.item(), fault, "Use a comma-separated list of Secret names")));
+          .ifPresent(fault ->
+              findings.add(
+                  CheckCode.USERS.error(
+                      set.item(), fault, "Use a comma-separated list of Secret names")));
       List<Item> secrets =
           named.secrets(kind).stream()
               .flatMap(name -> scope.objects().find("Secret", name, set.item()).stream())
@@ -86,13 +85,12 @@ final class UserCheck implements Check {
     if (declared.keySet().stream().filter(it -> !it.isUser()).count()
         == named.secrets(Principal.Kind.ROLE).size()) {
       granted.keySet().removeIf(role -> BuiltInRoles.has(role) || declared.containsKey(role));
-      granted.forEach(
-          (role, secret) ->
-              findings.add(
-                  CheckCode.USERS.warning(
-                      secret,
-                      role.described() + " is neither built in nor declared",
-                      BuiltInRoles.remedy(role))));
+      granted.forEach((role, secret) ->
+          findings.add(
+              CheckCode.USERS.warning(
+                  secret,
+                  role.described() + " is neither built in nor declared",
+                  BuiltInRoles.remedy(role))));
     }
     return Stream.concat(findings.stream(), companions(named, set, scope));
   }
@@ -101,11 +99,10 @@ final class UserCheck implements Check {
   private static List<Item> readable(List<Item> secrets) {
     return secrets.stream()
         .filter(secret -> !secret.tree().has("sops"))
-        .filter(
-            secret ->
-                Stream.of("data", "stringData")
-                    .flatMap(field -> secret.tree().path(field).valueStream())
-                    .noneMatch(value -> KeyText.PLACEHOLDER.matcher(Json.text(value)).find()))
+        .filter(secret ->
+            Stream.of("data", "stringData")
+                .flatMap(field -> secret.tree().path(field).valueStream())
+                .noneMatch(value -> KeyText.PLACEHOLDER.matcher(Json.text(value)).find()))
         .toList();
   }
 
@@ -164,13 +161,11 @@ final class UserCheck implements Check {
         .items("RoleBinding")
         .filter(it -> objects.together(it, set.item()))
         .map(Item::tree)
-        .filter(
-            binding ->
-                Fields.objects(binding, "subjects").stream()
-                    .anyMatch(it -> Json.text(it, "name").equals(account)))
-        .flatMap(
-            binding ->
-                objects.find("Role", Json.text(binding, "roleRef", "name"), set.item()).stream())
+        .filter(binding ->
+            Fields.objects(binding, "subjects").stream()
+                .anyMatch(it -> Json.text(it, "name").equals(account)))
+        .flatMap(binding ->
+            objects.find("Role", Json.text(binding, "roleRef", "name"), set.item()).stream())
         .map(Item::tree)
         .toList();
   }

@@ -34,21 +34,19 @@ final class VariableCheck implements Check {
         .map(entry -> Json.text(entry, "name"))
         .filter(name -> !SidecarContract.VARIABLES.contains(name))
         .filter(name -> !whole.contains("$(" + name + ")"))
-        .filter(
-            name ->
-                LIKE_OURS.matcher(name).matches()
-                    || (name.startsWith("KUBE") && meant(name).isPresent()));
+        .filter(name ->
+            LIKE_OURS.matcher(name).matches()
+                || (name.startsWith("KUBE") && meant(name).isPresent()));
   }
 
   /** The closest variable that differs by a few letters, or by its last words. */
   private static Optional<String> meant(String name) {
     String typed = name.toUpperCase(Locale.ROOT);
     return SidecarContract.VARIABLES.stream()
-        .filter(
-            known ->
-                Spelling.distance(typed, known) <= MOST_TYPOS
-                    || typed.startsWith(known + "_")
-                    || known.startsWith(typed + "_"))
+        .filter(known ->
+            Spelling.distance(typed, known) <= MOST_TYPOS
+                || typed.startsWith(known + "_")
+                || known.startsWith(typed + "_"))
         .min(Comparator.comparingInt(known -> Spelling.distance(typed, known)));
   }
 

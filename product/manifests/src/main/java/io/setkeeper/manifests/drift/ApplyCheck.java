@@ -74,13 +74,12 @@ public record ApplyCheck(Bundle files, Function<String, LiveNamespace> namespace
     Map<String, String> declared = immutableFields(set.item().tree(), pods.declared());
     return immutableFields(live, pods.live()).entrySet().stream()
         .filter(it -> !declared.getOrDefault(it.getKey(), it.getValue()).equals(it.getValue()))
-        .map(
-            it ->
-                CheckCode.APPLY_IMMUTABLE.error(
-                    set.item(),
-                    "an apply would change %s to '%s', but it can't be changed"
-                        .formatted(it.getKey(), declared.get(it.getKey())),
-                    "Set it back to '%s'".formatted(it.getValue())));
+        .map(it ->
+            CheckCode.APPLY_IMMUTABLE.error(
+                set.item(),
+                "an apply would change %s to '%s', but it can't be changed"
+                    .formatted(it.getKey(), declared.get(it.getKey())),
+                "Set it back to '%s'".formatted(it.getValue())));
   }
 
   private static Map<String, String> immutableFields(JsonNode tree, PodTemplate pod) {

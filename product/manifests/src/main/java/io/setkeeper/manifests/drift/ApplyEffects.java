@@ -114,9 +114,8 @@ record ApplyEffects(PodTemplate declared, PodTemplate live, String fix) {
   private static Optional<Effect> fields(Drift drift, Severity severity, String text) {
     return Optional.of(drift.patch())
         .filter(Patch::changes)
-        .map(
-            it ->
-                new Effect(severity, text + " " + String.join(", ", PatchText.changedFields(it))));
+        .map(it ->
+            new Effect(severity, text + " " + String.join(", ", PatchText.changedFields(it))));
   }
 
   /** Without the field, an apply keeps the number, unless the last apply had the field. */
@@ -141,10 +140,9 @@ record ApplyEffects(PodTemplate declared, PodTemplate live, String fix) {
   private static String volumes(JsonNode statefulSet) {
     return new StatefulSetObject(statefulSet)
         .claimTemplates().stream()
-            .map(
-                it ->
-                    Json.text(it, "spec", "resources", "requests", "storage")
-                        + PvcStorageClasses.of(it).map(" of class "::concat).orElse(""))
+            .map(it ->
+                Json.text(it, "spec", "resources", "requests", "storage")
+                    + PvcStorageClasses.of(it).map(" of class "::concat).orElse(""))
             .collect(Collectors.joining(" and "));
   }
 

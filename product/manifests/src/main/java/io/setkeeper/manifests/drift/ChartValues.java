@@ -108,11 +108,8 @@ public record ChartValues(Patch patch, JsonNode statefulSet, LiveNamespace live)
     OptionalInt number = StatefulSetObject.ordinal(set.name(), set.cluster().orElse("") + "-shard");
     IntStream omitted =
         patch.result().at("/sharding/omit").valueStream().mapToInt(it -> it.asInt(-1));
-    number.ifPresent(
-        it ->
-            set(
-                "/sharding/omit",
-                IntStream.concat(omitted, IntStream.of(it)).distinct().toArray()));
+    number.ifPresent(it ->
+        set("/sharding/omit", IntStream.concat(omitted, IntStream.of(it)).distinct().toArray()));
     return number.isPresent();
   }
 

@@ -35,10 +35,8 @@ public record Drift(Aspect aspect, Item item, JsonNode live, Patch patch) {
     for (Item item : secrets(aspect, files, statefulSet, live)) {
       if (!SecretPatch.isConcealed(item.tree())) {
         live.find(Kind.SECRET, item.name())
-            .ifPresent(
-                it ->
-                    found.add(
-                        new Drift(aspect, item, it, SecretPatch.of(aspect, item.tree(), it))));
+            .ifPresent(it ->
+                found.add(new Drift(aspect, item, it, SecretPatch.of(aspect, item.tree(), it))));
       }
     }
     return found;

@@ -21,10 +21,9 @@ public final class JoinObjects {
   /** The keys of those annotations that a StatefulSet has. */
   public static List<String> annotationsOf(JsonNode statefulSet) {
     return Fields.strings(statefulSet, "metadata", "annotations").entrySet().stream()
-        .filter(
-            it ->
-                it.getKey().startsWith(Annotations.JOIN_PREFIX)
-                    || it.equals(Map.entry(Annotations.SIZE, Annotations.SIZE_OF_REPLICAS)))
+        .filter(it ->
+            it.getKey().startsWith(Annotations.JOIN_PREFIX)
+                || it.equals(Map.entry(Annotations.SIZE, Annotations.SIZE_OF_REPLICAS)))
         .map(Map.Entry::getKey)
         .toList();
   }
@@ -57,12 +56,10 @@ public final class JoinObjects {
     return Json.name(policy).startsWith(policyName(Json.name(statefulSet)) + "-")
         && peers(policy).findAny().isPresent()
         && peers(policy)
-            .allMatch(
-                it ->
-                    selectsPods(it)
-                        && PodSelector.matches(
-                            it.path("podSelector"),
-                            new StatefulSetObject(statefulSet).podLabels()));
+            .allMatch(it ->
+                selectsPods(it)
+                    && PodSelector.matches(
+                        it.path("podSelector"), new StatefulSetObject(statefulSet).podLabels()));
   }
 
   /**

@@ -28,10 +28,9 @@ public final class ObsoleteObjects {
     Stream<Item> maintenance =
         Stream.of("Role", "RoleBinding")
             .flatMap(kind -> Drift.beside(files, kind, shard))
-            .filter(
-                it ->
-                    MaintenanceCronJob.owns(it.tree())
-                        && it.name().equals(MaintenanceCronJob.nameFor(Json.name(shard))));
+            .filter(it ->
+                MaintenanceCronJob.owns(it.tree())
+                    && it.name().equals(MaintenanceCronJob.nameFor(Json.name(shard))));
     return Stream.concat(
             Stream.concat(own.stream(), maintenance),
             Stream.of(
@@ -42,10 +41,9 @@ public final class ObsoleteObjects {
                     "Role",
                     "RoleBinding")
                 .flatMap(kind -> Drift.beside(files, kind, shard))
-                .filter(
-                    it ->
-                        it.name().equals(Json.name(shard))
-                            || it.name().equals(DeclaredSet.recordName(Json.name(shard))))
+                .filter(it ->
+                    it.name().equals(Json.name(shard))
+                        || it.name().equals(DeclaredSet.recordName(Json.name(shard))))
                 .filter(
                     it -> serves(it, shard) && others.stream().noneMatch(set -> serves(it, set))))
         .toList();
@@ -73,9 +71,8 @@ public final class ObsoleteObjects {
 
   private static Stream<Item> connections(Bundle files, JsonNode shard, String owner) {
     return Drift.beside(files, "Secret", shard)
-        .filter(
-            it ->
-                Stream.of(Labels.USERS_OF, Labels.ACTIVE_TLS_FOR)
-                    .anyMatch(label -> owner.equals(Meta.labels(it.tree()).get(label))));
+        .filter(it ->
+            Stream.of(Labels.USERS_OF, Labels.ACTIVE_TLS_FOR)
+                .anyMatch(label -> owner.equals(Meta.labels(it.tree()).get(label))));
   }
 }

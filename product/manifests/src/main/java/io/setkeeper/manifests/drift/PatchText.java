@@ -53,11 +53,10 @@ public final class PatchText {
         && !(after.at(init).isEmpty() && applied.at(init).isEmpty())) {
       fields.add(init);
     }
-    fields.removeIf(
-        it ->
-            patch.result().at(it).isArray()
-                && Stream.of(declared, applied)
-                    .allMatch(known -> Json.same(known.at(it), patch.result().at(it))));
+    fields.removeIf(it ->
+        patch.result().at(it).isArray()
+            && Stream.of(declared, applied)
+                .allMatch(known -> Json.same(known.at(it), patch.result().at(it))));
     ObjectNode text =
         Meta.create("apps/v1", "StatefulSet", Json.namespace(after), Json.name(after));
     fields.forEach(it -> copy(patch.result(), text, it));
@@ -101,11 +100,10 @@ public final class PatchText {
   /** The values of a chart as the arguments of Helm's {@code --set}. */
   public static List<String> assignments(Patch values) {
     return values.fields().stream()
-        .map(
-            it ->
-                it.toString().substring(1).replace('/', '.')
-                    + "="
-                    + values.result().at(it).asString(""))
+        .map(it ->
+            it.toString().substring(1).replace('/', '.')
+                + "="
+                + values.result().at(it).asString(""))
         .toList();
   }
 

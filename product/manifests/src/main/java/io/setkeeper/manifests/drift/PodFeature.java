@@ -82,17 +82,15 @@ record PodFeature(Pattern options, Predicate<String> variables, Set<String> name
         Fields.objects(live, list).stream()
             .map(ServerDefaults::without)
             // The file may have a placeholder for a password, so its own entry stays.
-            .flatMap(
-                item ->
-                    InlineCredentials.isIn(item)
-                        ? declared.stream().filter(it -> it.path("name").equals(item.path("name")))
-                        : Stream.of(item))
-            .map(
-                item ->
-                    declared.stream()
-                        .filter(it -> Json.same(ServerDefaults.without(it), item))
-                        .findFirst()
-                        .orElse(item))
+            .flatMap(item ->
+                InlineCredentials.isIn(item)
+                    ? declared.stream().filter(it -> it.path("name").equals(item.path("name")))
+                    : Stream.of(item))
+            .map(item ->
+                declared.stream()
+                    .filter(it -> Json.same(ServerDefaults.without(it), item))
+                    .findFirst()
+                    .orElse(item))
             .toList();
     patch.set(
         parent.appendProperty(list),

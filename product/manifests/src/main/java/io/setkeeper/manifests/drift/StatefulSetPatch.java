@@ -81,21 +81,17 @@ public final class StatefulSetPatch {
     PodTemplate.of(patch.original())
         .backup()
         .filter(_ -> !secrets.first().isEmpty() || !secrets.second().isEmpty())
-        .ifPresent(
-            it -> {
-              boolean isSame = secrets.equals(BackupSecrets.of(patch.original()));
-              JsonNode wanted = isSame ? it.tree() : secrets.container(patch.original());
-              patch.set(it.at().appendProperty("envFrom"), wanted.path("envFrom"));
-              PodTemplate.of(patch.original())
-                  .seed()
-                  .ifPresent(
-                      seed ->
-                          patch.set(
-                              seed.at().appendProperty("envFrom"),
-                              isSame
-                                  ? seed.tree().path("envFrom")
-                                  : secrets.ofSeed(patch.original())));
-            });
+        .ifPresent(it -> {
+          boolean isSame = secrets.equals(BackupSecrets.of(patch.original()));
+          JsonNode wanted = isSame ? it.tree() : secrets.container(patch.original());
+          patch.set(it.at().appendProperty("envFrom"), wanted.path("envFrom"));
+          PodTemplate.of(patch.original())
+              .seed()
+              .ifPresent(seed ->
+                  patch.set(
+                      seed.at().appendProperty("envFrom"),
+                      isSame ? seed.tree().path("envFrom") : secrets.ofSeed(patch.original())));
+        });
   }
 
   private void version() {

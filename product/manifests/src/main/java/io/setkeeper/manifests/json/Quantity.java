@@ -36,10 +36,9 @@ public record Quantity(String text, long bytes) implements Comparable<Quantity> 
   public static Optional<BigDecimal> exact(String text) {
     return Optional.of(FORM.matcher(text))
         .filter(Matcher::matches)
-        .map(
-            it ->
-                new BigDecimal(it.group(1))
-                    .multiply(factor(Optional.ofNullable(it.group(2)).orElse(""))));
+        .map(it ->
+            new BigDecimal(it.group(1))
+                .multiply(factor(Optional.ofNullable(it.group(2)).orElse(""))));
   }
 
   /** An amount of bytes, rounded for a person. */

@@ -26,16 +26,15 @@ public record ConfigDb(String setName, List<String> hosts) {
     return new ConfigDb(
         mongod.setName().orElse(config.name()),
         IntStream.range(0, Math.max(1, config.replicas()))
-            .mapToObj(
-                index ->
-                    "%s-%d.%s.%s.svc.%s:%d"
-                        .formatted(
-                            config.name(),
-                            config.firstOrdinal() + index,
-                            config.service(),
-                            namespace,
-                            config.domain(),
-                            mongod.port()))
+            .mapToObj(index ->
+                "%s-%d.%s.%s.svc.%s:%d"
+                    .formatted(
+                        config.name(),
+                        config.firstOrdinal() + index,
+                        config.service(),
+                        namespace,
+                        config.domain(),
+                        mongod.port()))
             .toList());
   }
 

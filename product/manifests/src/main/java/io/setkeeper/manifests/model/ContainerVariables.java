@@ -121,15 +121,14 @@ public record ContainerVariables(List<Variable> all) {
     return Optional.of(source.name())
         .filter(name -> !name.isEmpty())
         .flatMap(name -> sources.find(source.kind(), name))
-        .map(
-            object -> {
-              Map<String, String> data = Fields.strings(object, "data");
-              if (source.kind() == Kind.SECRET) {
-                data.replaceAll((_, value) -> decoded(value));
-                data.putAll(Fields.strings(object, "stringData"));
-              }
-              return data;
-            });
+        .map(object -> {
+          Map<String, String> data = Fields.strings(object, "data");
+          if (source.kind() == Kind.SECRET) {
+            data.replaceAll((_, value) -> decoded(value));
+            data.putAll(Fields.strings(object, "stringData"));
+          }
+          return data;
+        });
   }
 
   private static String decoded(String base64) {

@@ -151,15 +151,12 @@ public record ExternalServices(StatefulSetObject statefulSet) {
    */
   public List<String> open(List<? extends JsonNode> services) {
     return services.stream()
-        .filter(
-            it ->
-                ordinalOf(it).stream()
-                    .anyMatch(
-                        ordinal ->
-                            Json.name(it).equals(name(ordinal))
-                                || (isAnnotated()
-                                    && Json.text(it, "spec", "type")
-                                        .matches("LoadBalancer|NodePort"))))
+        .filter(it ->
+            ordinalOf(it).stream()
+                .anyMatch(ordinal ->
+                    Json.name(it).equals(name(ordinal))
+                        || (isAnnotated()
+                            && Json.text(it, "spec", "type").matches("LoadBalancer|NodePort"))))
         .map(Json::name)
         .toList();
   }

@@ -41,10 +41,9 @@ public record Item(String file, int fileIndex, ObjectText text) implements Check
       return;
     }
     Kind.meant(kind())
-        .ifPresent(
-            kind -> {
-              throw unusable(parsed, "there is no kind " + kind(), "Write kind: " + kind);
-            });
+        .ifPresent(kind -> {
+          throw unusable(parsed, "there is no kind " + kind(), "Write kind: " + kind);
+        });
     if (Kind.isWritten(kind())
         && name().isEmpty()
         && !Json.has(tree(), "metadata", "generateName")) {

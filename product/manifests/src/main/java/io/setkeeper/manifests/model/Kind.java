@@ -133,9 +133,8 @@ public enum Kind {
         : Arrays.stream(values())
             .map(Kind::kind)
             .filter(Kind::isWritten)
-            .filter(
-                kind ->
-                    Spelling.distance(simple(typed), simple(kind)) <= (kind.length() > 5 ? 2 : 1))
+            .filter(kind ->
+                Spelling.distance(simple(typed), simple(kind)) <= (kind.length() > 5 ? 2 : 1))
             .findFirst();
   }
 

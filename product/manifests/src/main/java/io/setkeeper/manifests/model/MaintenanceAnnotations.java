@@ -65,11 +65,10 @@ public final class MaintenanceAnnotations {
   public static List<String> errors(JsonNode statefulSet) {
     return Fields.strings(statefulSet, "metadata", "annotations").entrySet().stream()
         .filter(it -> it.getKey().startsWith(Annotations.MAINTAIN_PREFIX))
-        .flatMap(
-            it ->
-                error(it.getKey(), it.getValue())
-                    .map(why -> "%s=%s %s".formatted(it.getKey(), it.getValue(), why))
-                    .stream())
+        .flatMap(it ->
+            error(it.getKey(), it.getValue())
+                .map(why -> "%s=%s %s".formatted(it.getKey(), it.getValue(), why))
+                .stream())
         .sorted()
         .toList();
   }

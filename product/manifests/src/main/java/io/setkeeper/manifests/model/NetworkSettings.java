@@ -47,9 +47,8 @@ public record NetworkSettings(
   public List<String> certificateNames(int pods) {
     return external
         .map(it -> it.certificateNames(0, pods))
-        .or(
-            () ->
-                memberNames.flatMap(RoutableNames::pattern).map(it -> it.certificateNames(0, pods)))
+        .or(() ->
+            memberNames.flatMap(RoutableNames::pattern).map(it -> it.certificateNames(0, pods)))
         .orElseGet(List::of);
   }
 

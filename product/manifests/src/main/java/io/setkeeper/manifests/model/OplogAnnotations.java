@@ -60,12 +60,10 @@ public record OplogAnnotations(Map<String, String> values) {
   /** A message for each annotation that is unknown or invalid. */
   public List<String> errors() {
     return values.entrySet().stream()
-        .flatMap(
-            it ->
-                error(it.getKey(), it.getValue())
-                    .map(
-                        why -> "the annotation %s=%s %s".formatted(it.getKey(), it.getValue(), why))
-                    .stream())
+        .flatMap(it ->
+            error(it.getKey(), it.getValue())
+                .map(why -> "the annotation %s=%s %s".formatted(it.getKey(), it.getValue(), why))
+                .stream())
         .toList();
   }
 

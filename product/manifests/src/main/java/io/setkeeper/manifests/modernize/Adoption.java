@@ -29,21 +29,19 @@ final class Adoption {
   static Optional<Note> names(DeclaredSet before) {
     return before
         .keeper()
-        .filter(
-            sidecar ->
-                !sidecar.isSetkeeper()
-                    && SidecarContract.SERVICE.stream().noneMatch(sidecar::hasVariable))
+        .filter(sidecar ->
+            !sidecar.isSetkeeper()
+                && SidecarContract.SERVICE.stream().noneMatch(sidecar::hasVariable))
         .filter(sidecar -> !sidecar.mayHaveMoreVariables())
-        .map(
-            sidecar ->
-                Note.of(
-                    before.item(),
-                    ("WARNING: its old sidecar does not have the variable %s. If the set runs"
-                            + " already, its members are named by pod IPs, which change when the"
-                            + " pods restart. Before you apply this, name each member by its pod"
-                            + " with rs.reconfig, one at a time (./setkeeper explain shows the"
-                            + " names)")
-                        .formatted(SidecarContract.SERVICE.getFirst())));
+        .map(sidecar ->
+            Note.of(
+                before.item(),
+                ("WARNING: its old sidecar does not have the variable %s. If the set runs"
+                        + " already, its members are named by pod IPs, which change when the"
+                        + " pods restart. Before you apply this, name each member by its pod"
+                        + " with rs.reconfig, one at a time (./setkeeper explain shows the"
+                        + " names)")
+                    .formatted(SidecarContract.SERVICE.getFirst())));
   }
 
   /** The note about an image that was taken for an old sidecar's, without evidence. */
@@ -51,14 +49,13 @@ final class Adoption {
     return before
         .keeper()
         .filter(sidecar -> !sidecar.isKnownSidecar() && !options.imageGiven())
-        .map(
-            sidecar ->
-                Note.of(
-                    before.item(),
-                    ("WARNING: container %s has the variables of an old sidecar and neither port nor"
-                            + " probe of Setkeeper's, so its image was replaced. If that image is"
-                            + " Setkeeper's, keep it: --sidecar-image %s")
-                        .formatted(sidecar.name(), sidecar.image())));
+        .map(sidecar ->
+            Note.of(
+                before.item(),
+                ("WARNING: container %s has the variables of an old sidecar and neither port nor"
+                        + " probe of Setkeeper's, so its image was replaced. If that image is"
+                        + " Setkeeper's, keep it: --sidecar-image %s")
+                    .formatted(sidecar.name(), sidecar.image())));
   }
 
   /** The way to apply the change; empty if nothing changes. */
@@ -91,19 +88,17 @@ final class Adoption {
     return after
         .find("Service", set.service(), set.item())
         .filter(now -> HeadlessService.isHeadless(now))
-        .filter(
-            now ->
-                before
-                    .find("Service", set.service(), set.item())
-                    .filter(old -> !HeadlessService.isHeadless(old))
-                    .isPresent())
-        .map(
-            now ->
-                Note.of(
-                    now,
-                    ("if it exists already: its clusterIP can't be changed in place. Run kubectl"
-                            + " delete service %s, then kubectl apply. Clients use the same name as"
-                            + " before")
-                        .formatted(now.name())));
+        .filter(now ->
+            before
+                .find("Service", set.service(), set.item())
+                .filter(old -> !HeadlessService.isHeadless(old))
+                .isPresent())
+        .map(now ->
+            Note.of(
+                now,
+                ("if it exists already: its clusterIP can't be changed in place. Run kubectl"
+                        + " delete service %s, then kubectl apply. Clients use the same name as"
+                        + " before")
+                    .formatted(now.name())));
   }
 }

@@ -48,11 +48,9 @@ public final class Companions {
       configMaps
           .find(name)
           .filter(it -> it.has("data"))
-          .ifPresent(
-              it ->
-                  given.add(
-                      Meta.create("v1", "ConfigMap", namespace, name)
-                          .set("data", it.path("data"))));
+          .ifPresent(it ->
+              given.add(
+                  Meta.create("v1", "ConfigMap", namespace, name).set("data", it.path("data"))));
     }
     given.add(statefulSet);
     Source source =

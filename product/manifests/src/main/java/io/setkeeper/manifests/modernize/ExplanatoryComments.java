@@ -22,7 +22,8 @@ public record ExplanatoryComments(List<ObjectChange> changes, Map<String, String
 """
 $1# Fills an empty volume from the backups. After you change the container backup, run setkeeper modernize --in-place.
 $1# The arguments only let an older backup image exit at once.
-$0""";
+$0\
+""";
   private static final Pattern SEED_NAME = Pattern.compile("(?m)^( +)- name: seed$");
 
   /** For a replica set. */
@@ -90,11 +91,10 @@ $0""";
     return head
         + FIELD
             .matcher(SEED_NAME.matcher(object.text().replaceFirst("^---\n", "")).replaceFirst(SEED))
-            .replaceAll(
-                field ->
-                    fields.containsKey(field.group(2)) && !object.kind().equals("CronJob")
-                        ? "$1# " + fields.get(field.group(2)) + "\n$0"
-                        : "$0");
+            .replaceAll(field ->
+                fields.containsKey(field.group(2)) && !object.kind().equals("CronJob")
+                    ? "$1# " + fields.get(field.group(2)) + "\n$0"
+                    : "$0");
   }
 
   private static String sentences(String reason) {

@@ -58,10 +58,9 @@ public final class Modernizer {
     for (Rule rule : rules) {
       modernizer
           .first(rule, after)
-          .ifPresent(
-              step -> {
-                throw new IllegalStateException("it would go on to change " + step.what());
-              });
+          .ifPresent(step -> {
+            throw new IllegalStateException("it would go on to change " + step.what());
+          });
     }
     List<Note> notes = new ArrayList<>();
     for (ParsedFile file : given.files()) {

@@ -57,13 +57,12 @@ final class Notes {
       before
           .find("StatefulSet", set.name(), set.item())
           .flatMap(old -> Adoption.note(old, set.item()))
-          .map(
-              note ->
-                  HiddenVolume.in(set.template()).isPresent()
-                      ? Note.of(
-                          set.item(),
-                          "WARNING: if it runs already, do not apply this yet: the rollout erases each member. See the error about its volume")
-                      : note)
+          .map(note ->
+              HiddenVolume.in(set.template()).isPresent()
+                  ? Note.of(
+                      set.item(),
+                      "WARNING: if it runs already, do not apply this yet: the rollout erases each member. See the error about its volume")
+                  : note)
           .ifPresent(notes::add);
       Adoption.service(before, after, set).ifPresent(notes::add);
       NetworkNotes.of(before, after, set, options).forEach(notes::add);
@@ -99,14 +98,13 @@ final class Notes {
     return set.keeper()
         .filter(sidecar -> sidecar.volumeNames().anyMatch(name -> !isReadable(set, name)))
         .filter(sidecar -> Json.at(sidecar.tree(), "securityContext", "runAsNonRoot").asBoolean())
-        .map(
-            sidecar ->
-                Note.of(
-                    set.item(),
-                    ("container %s mounts files, and the sidecar does not run as root: allow it to"
-                            + " read them, for example with defaultMode 0444 in a volume of its own"
-                            + " (mongod wants a key file that only its owner can read)")
-                        .formatted(sidecar.name())));
+        .map(sidecar ->
+            Note.of(
+                set.item(),
+                ("container %s mounts files, and the sidecar does not run as root: allow it to"
+                        + " read them, for example with defaultMode 0444 in a volume of its own"
+                        + " (mongod wants a key file that only its owner can read)")
+                    .formatted(sidecar.name())));
   }
 
   /** Whether a volume is one of ours, or a Secret whose files every user can read. */
@@ -127,14 +125,13 @@ final class Notes {
             .isPresent();
     return options
         .backup()
-        .map(
-            wish ->
-                Note.of(
-                    set.item(),
-                    hadOne
-                        ? "it has backups already, which keep their repository"
-                        : "the password of its backups is in the Secret %1$s-password. Nobody can read them without it: keep a copy outside the cluster. Add the credentials of the storage to the Secret %1$s"
-                            .formatted(set.backupSecret())));
+        .map(wish ->
+            Note.of(
+                set.item(),
+                hadOne
+                    ? "it has backups already, which keep their repository"
+                    : "the password of its backups is in the Secret %1$s-password. Nobody can read them without it: keep a copy outside the cluster. Add the credentials of the storage to the Secret %1$s"
+                        .formatted(set.backupSecret())));
   }
 
   private static Optional<Note> rolloutOfSpreading(Bundle before, DeclaredSet set) {
@@ -143,26 +140,24 @@ final class Notes {
         .find("StatefulSet", set.name(), set.item())
         .filter(old -> !new SpreadRules(old.tree()).isRequired())
         .filter(_ -> new SpreadRules(set.item().tree()).isRequired() && set.replicas() > 1)
-        .map(
-            _ ->
-                Note.of(
-                    set.item(),
-                    ("if members share a node or zone, spread them before you apply this, or the rollout"
-                            + " stops at a pod whose volume can't move: setkeeper spread statefulset/%s%s"
-                            + " --context CONTEXT (docs/deploy/scheduling.md#require-separate-nodes-and-zones)")
-                        .formatted(set.name(), namespace)));
+        .map(_ ->
+            Note.of(
+                set.item(),
+                ("if members share a node or zone, spread them before you apply this, or the rollout"
+                        + " stops at a pod whose volume can't move: setkeeper spread statefulset/%s%s"
+                        + " --context CONTEXT (docs/deploy/scheduling.md#require-separate-nodes-and-zones)")
+                    .formatted(set.name(), namespace)));
   }
 
   private static Optional<Note> ownZones(DeclaredSet set, ModernizeOptions options) {
     return options
         .spread()
         .filter(_ -> new SpreadRules(set.item().tree()).leavesZonesToUser())
-        .map(
-            _ ->
-                Note.of(
-                    set.item(),
-                    "it has its own topologySpreadConstraint for zones, which is kept, so --spread"
-                        + " applies only to nodes. To change that, remove it and run modernize again"));
+        .map(_ ->
+            Note.of(
+                set.item(),
+                "it has its own topologySpreadConstraint for zones, which is kept, so --spread"
+                    + " applies only to nodes. To change that, remove it and run modernize again"));
   }
 
   private static Optional<Note> policy(DeclaredSet set, Bundle after) {
@@ -170,13 +165,12 @@ final class Notes {
         ? Optional.empty()
         : ClientAccess.outside(set, after)
             .findFirst()
-            .map(
-                service ->
-                    Note.of(
-                        set.item(),
-                        ("no NetworkPolicy was added: it would cut off the clients that come"
-                                + " through %s")
-                            .formatted(service)));
+            .map(service ->
+                Note.of(
+                    set.item(),
+                    ("no NetworkPolicy was added: it would cut off the clients that come"
+                            + " through %s")
+                        .formatted(service)));
   }
 
   private static Optional<Note> binding(
@@ -249,13 +243,12 @@ final class Notes {
       return after
           .find("Service", set.service(), set.item())
           .filter(service -> isNew && new AddressFamilies(service.tree()).mayBeDual())
-          .map(
-              service ->
-                  Note.of(
-                      service,
-                      "if the set runs already: a mongod with --ipv6 does not reach those without it"
-                          + " through a Service of both families. Give the Service only IPv4 until"
-                          + " all pods are replaced (docs/deploy/networking.md#ipv6)"));
+          .map(service ->
+              Note.of(
+                  service,
+                  "if the set runs already: a mongod with --ipv6 does not reach those without it"
+                      + " through a Service of both families. Give the Service only IPv4 until"
+                      + " all pods are replaced (docs/deploy/networking.md#ipv6)"));
     }
 
     private static Optional<Note> unchanged(DeclaredSet set, ModernizeOptions options) {
@@ -279,12 +272,11 @@ final class Notes {
           ? Optional.empty()
           : policies.stream()
               .findFirst()
-              .map(
-                  policy ->
-                      Note.of(
-                          policy,
-                          "it is also for other pods, or has no rule for mongod's port: allow port %d yourself"
-                              .formatted(port)));
+              .map(policy ->
+                  Note.of(
+                      policy,
+                      "it is also for other pods, or has no rule for mongod's port: allow port %d yourself"
+                          .formatted(port)));
     }
   }
 }

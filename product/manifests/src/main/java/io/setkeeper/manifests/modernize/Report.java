@@ -63,9 +63,8 @@ public final class Report {
       }
     }
     List<String> lines = new ArrayList<>();
-    changed.forEach(
-        (object, count) ->
-            lines.add("%s: %d change%s".formatted(object, count, count == 1 ? "" : "s")));
+    changed.forEach((object, count) ->
+        lines.add("%s: %d change%s".formatted(object, count, count == 1 ? "" : "s")));
     if (!added.isEmpty()) {
       lines.add("Added: " + String.join(", ", added));
     }

@@ -85,17 +85,15 @@ public final class Requirements {
   private static void checkOperators(Bundle bundle) {
     bundle
         .items("StatefulSet")
-        .forEach(
-            item ->
-                OperatorCheck.operator(item.tree())
-                    .ifPresent(
-                        operator -> {
-                          throw new UnusableManifest(
-                              ("%s in %s belongs to %s, which reverts changes to it and manages"
-                                      + " the replica set itself")
-                                  .formatted(item, item.file(), operator),
-                              OperatorCheck.remedy(item));
-                        }));
+        .forEach(item ->
+            OperatorCheck.operator(item.tree())
+                .ifPresent(operator -> {
+                  throw new UnusableManifest(
+                      ("%s in %s belongs to %s, which reverts changes to it and manages"
+                              + " the replica set itself")
+                          .formatted(item, item.file(), operator),
+                      OperatorCheck.remedy(item));
+                }));
   }
 
   /**
@@ -125,24 +123,20 @@ public final class Requirements {
             item.tree().at(PodPaths.POD),
             name -> bundle.find("ConfigMap", name, item).map(Item::tree))
         .mongod()
-        .ifPresent(
-            mongod -> {
-              throw mongod.gaps().isEmpty()
-                  ? new UnusableManifest(
-                      "%s in %s runs mongod without --replSet, so it is not a replica set"
-                          .formatted(item, item.file()),
-                      "Add --replSet NAME to mongod's command line to make it one. Its data stays"
-                          + UnmanagedSets.orJoin(item))
-                  : new UnusableManifest(
-                      "%s in %s may be a replica set, but the files do not show it: container %s: %s"
-                          .formatted(
-                              item,
-                              item.file(),
-                              mongod.container().name(),
-                              mongod.gaps().getFirst()),
-                      "Specify the file with that ConfigMap, too, or write --replSet NAME into"
-                          + " mongod's command line");
-            });
+        .ifPresent(mongod -> {
+          throw mongod.gaps().isEmpty()
+              ? new UnusableManifest(
+                  "%s in %s runs mongod without --replSet, so it is not a replica set"
+                      .formatted(item, item.file()),
+                  "Add --replSet NAME to mongod's command line to make it one. Its data stays"
+                      + UnmanagedSets.orJoin(item))
+              : new UnusableManifest(
+                  "%s in %s may be a replica set, but the files do not show it: container %s: %s"
+                      .formatted(
+                          item, item.file(), mongod.container().name(), mongod.gaps().getFirst()),
+                  "Specify the file with that ConfigMap, too, or write --replSet NAME into"
+                      + " mongod's command line");
+        });
   }
 
   private static void check(DeclaredSet set) {

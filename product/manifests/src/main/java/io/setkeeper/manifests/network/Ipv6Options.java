@@ -32,10 +32,9 @@ public record Ipv6Options(MongodSpec mongod) {
         && !mongod.has(ALL)
         && mongod
             .value(SOME)
-            .filter(
-                addresses ->
-                    Stream.of(addresses.split(",", -1))
-                        .allMatch(it -> it.strip().matches("localhost|[0-9.]+|::1|/.*")))
+            .filter(addresses ->
+                Stream.of(addresses.split(",", -1))
+                    .allMatch(it -> it.strip().matches("localhost|[0-9.]+|::1|/.*")))
             .isPresent();
   }
 

@@ -54,10 +54,9 @@ public record PolicyRule(DeclaredSet set, Item policy, Direction direction, Json
     JsonPointer list = JsonPointer.compile("/spec").appendProperty(direction.rules);
     return policies.stream()
         .filter(direction::isLimitedBy)
-        .flatMap(
-            policy ->
-                IntStream.range(0, policy.tree().at(list).size())
-                    .mapToObj(i -> new PolicyRule(set, policy, direction, list.appendIndex(i))))
+        .flatMap(policy ->
+            IntStream.range(0, policy.tree().at(list).size())
+                .mapToObj(i -> new PolicyRule(set, policy, direction, list.appendIndex(i))))
         .toList();
   }
 
@@ -137,9 +136,8 @@ public record PolicyRule(DeclaredSet set, Item policy, Direction direction, Json
         || peers()
             .map(peer -> peer.path("ipBlock"))
             .filter(block -> contains(Json.text(block, "cidr"), address))
-            .anyMatch(
-                block ->
-                    Fields.texts(block, "except").stream().noneMatch(it -> contains(it, address)));
+            .anyMatch(block ->
+                Fields.texts(block, "except").stream().noneMatch(it -> contains(it, address)));
   }
 
   private static boolean contains(String network, String address) {

@@ -74,11 +74,8 @@ public record OptionEditor(PodTemplate template, MongodSpec mongod) {
           file(name, key)
               .flatMap(
                   text -> ConfigFileText.without(text, path).filter(rest -> !rest.equals(text)))
-              .map(
-                  rest ->
-                      in(
-                          name,
-                          new Edit.Replace(DATA.appendProperty(key), StringNode.valueOf(rest))));
+              .map(rest ->
+                  in(name, new Edit.Replace(DATA.appendProperty(key), StringNode.valueOf(rest))));
     };
   }
 

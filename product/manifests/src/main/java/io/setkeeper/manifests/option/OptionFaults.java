@@ -108,10 +108,9 @@ public final class OptionFaults {
         OptionTable.options().stream()
             .filter(it -> it.isOf(command.server()) && it.removed().isEmpty())
             .map(OptionRow::flag)
-            .filter(
-                it ->
-                    Spelling.distance(typed, simple(it)) <= Math.clamp(typed.length() / 3, 1, 2)
-                        || (typed.length() > 3 && simple(it).startsWith(typed)))
+            .filter(it ->
+                Spelling.distance(typed, simple(it)) <= Math.clamp(typed.length() / 3, 1, 2)
+                    || (typed.length() > 3 && simple(it).startsWith(typed)))
             .min(Comparator.comparingInt(it -> Spelling.distance(typed, simple(it))));
     boolean mayHaveMore =
         !command.isExact()

@@ -64,11 +64,8 @@ public final class SettingFaults {
         spec.has("--config")
             ? set.template()
                 .configEntries(spec)
-                .filter(
-                    _ ->
-                        spec.option("--configExpand")
-                            .filter(it -> !it.isFromConfigFile())
-                            .isEmpty())
+                .filter(_ ->
+                    spec.option("--configExpand").filter(it -> !it.isFromConfigFile()).isEmpty())
             : Optional.of(List.of());
     Map<String, Setting> settings =
         byName(entries.orElse(List.of()).stream().flatMap(it -> ofEntry(it).stream()));
@@ -95,14 +92,11 @@ public final class SettingFaults {
       SettingConflicts.first(settings)
           .filter(
               _ -> unknown.stream().noneMatch(it -> it.flag().matches(".*(Mode|Parameter|[$`].*)")))
-          .ifPresent(
-              it ->
-                  report(
-                      it.setting(),
-                      it.problem(),
-                      tested
-                          .filter(known -> it.isOfAllPatches() || known.equals("8.0"))
-                          .isPresent()));
+          .ifPresent(it ->
+              report(
+                  it.setting(),
+                  it.problem(),
+                  tested.filter(known -> it.isOfAllPatches() || known.equals("8.0")).isPresent()));
     }
     return findings;
   }
@@ -208,16 +202,14 @@ public final class SettingFaults {
       return Optional.of("is only for " + row.server());
     }
     return spec.version()
-        .flatMap(
-            version ->
-                row.since()
-                    .filter(it -> version.compareTo(it) < 0)
-                    .map("is known only from MongoDB %s on"::formatted)
-                    .or(
-                        () ->
-                            row.removed()
-                                .filter(it -> version.compareTo(it) >= 0)
-                                .map("was removed in MongoDB %s"::formatted)));
+        .flatMap(version ->
+            row.since()
+                .filter(it -> version.compareTo(it) < 0)
+                .map("is known only from MongoDB %s on"::formatted)
+                .or(() ->
+                    row.removed()
+                        .filter(it -> version.compareTo(it) >= 0)
+                        .map("was removed in MongoDB %s"::formatted)));
   }
 
   private Optional<Setting> ofUnknownEntry(Setting entry, MongodOption option) {
@@ -237,11 +229,10 @@ public final class SettingFaults {
       unknown(
           entry,
           nearest(name, known.stream())
-              .or(
-                  () ->
-                      known.stream()
-                          .filter(it -> it.endsWith("." + last) && !hasMoreOptions)
-                          .min(Comparator.comparingInt(it -> Spelling.distance(name, it)))));
+              .or(() ->
+                  known.stream()
+                      .filter(it -> it.endsWith("." + last) && !hasMoreOptions)
+                      .min(Comparator.comparingInt(it -> Spelling.distance(name, it)))));
     }
     return Optional.empty();
   }
@@ -263,12 +254,11 @@ public final class SettingFaults {
     boolean isSwitch = row.get().value() == ValueKind.NONE;
     Optional<String> problem =
         lack(row.get())
-            .or(
-                () ->
-                    isSwitch
-                        ? Optional.of("must be true or false")
-                            .filter(_ -> !line.value().matches(ON + "|false|no|off|0|"))
-                        : row.get().value().ruleBrokenBy(line.value()));
+            .or(() ->
+                isSwitch
+                    ? Optional.of("must be true or false")
+                        .filter(_ -> !line.value().matches(ON + "|false|no|off|0|"))
+                    : row.get().value().ruleBrokenBy(line.value()));
     if (problem.isPresent()) {
       return refused(line, problem.get());
     }

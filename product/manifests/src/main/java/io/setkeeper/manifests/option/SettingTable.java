@@ -76,11 +76,10 @@ final class SettingTable {
         case "integer" ->
             ValueKind.INTEGER
                 .ruleBrokenBy(value)
-                .or(
-                    () ->
-                        unless(
-                            integer(value).isPresent(),
-                            "needs a whole number of 32 bits, without a leading zero"));
+                .or(() ->
+                    unless(
+                        integer(value).isPresent(),
+                        "needs a whole number of 32 bits, without a leading zero"));
         case "number" -> ValueKind.NUMBER.ruleBrokenBy(value);
         default -> Optional.empty();
       };

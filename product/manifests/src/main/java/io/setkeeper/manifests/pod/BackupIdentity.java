@@ -58,12 +58,11 @@ public final class BackupIdentity {
     editor
         .pod()
         .backup()
-        .ifPresent(
-            backup -> {
-              PodEditor.env(backup.tree()).remove(VARIABLES::contains);
-              PodEditor.mounts(backup.tree()).remove(VOLUME::equals);
-              editor.volumes().remove(VOLUME::equals);
-            });
+        .ifPresent(backup -> {
+          PodEditor.env(backup.tree()).remove(VARIABLES::contains);
+          PodEditor.mounts(backup.tree()).remove(VOLUME::equals);
+          editor.volumes().remove(VOLUME::equals);
+        });
   }
 
   /** How the addresses begin that a container's identity opens; empty if it has none of ours. */

@@ -60,11 +60,10 @@ public record BackupSecrets(List<String> first, List<String> second) {
         .filter(it -> !belongs(it, pod, "") && !belongs(it, pod, SECOND))
         .forEach(list::add);
     first.forEach(name -> list.addObject().set("secretRef", PodEditor.named(name)));
-    second.forEach(
-        name ->
-            list.addObject()
-                .put("prefix", SECOND)
-                .set("secretRef", PodEditor.named(name).put("optional", true)));
+    second.forEach(name ->
+        list.addObject()
+            .put("prefix", SECOND)
+            .set("secretRef", PodEditor.named(name).put("optional", true)));
     return container;
   }
 
@@ -74,11 +73,8 @@ public record BackupSecrets(List<String> first, List<String> second) {
     patch.containers().add(container(statefulSet).retain("name", FIELD));
     PodTemplate.of(statefulSet)
         .seed()
-        .ifPresent(
-            it ->
-                patch
-                    .initContainers()
-                    .add(PodEditor.named(it.name()).set(FIELD, ofSeed(statefulSet))));
+        .ifPresent(it ->
+            patch.initContainers().add(PodEditor.named(it.name()).set(FIELD, ofSeed(statefulSet))));
     return patch.template();
   }
 

@@ -25,18 +25,17 @@ public record ExternalIssuer(String kind, String name, String certificate) {
    */
   public static Optional<ExternalIssuer> ofUnprotected(DeclaredSet set, Bundle bundle) {
     return unprotectedSecret(PodTemplate.ofSpec(set.pod())).stream()
-        .flatMap(
-            secret ->
-                Stream.concat(
-                    bundle
-                        .items("Certificate")
-                        .filter(it -> bundle.together(it, set.item()))
-                        .filter(it -> Json.text(it.tree(), "spec", "secretName").equals(secret))
-                        .flatMap(it -> ofCertificate(it.tree(), secret).stream()),
-                    bundle
-                        .find("Secret", secret, set.item())
-                        .flatMap(it -> ofSecret(it.tree()))
-                        .stream()))
+        .flatMap(secret ->
+            Stream.concat(
+                bundle
+                    .items("Certificate")
+                    .filter(it -> bundle.together(it, set.item()))
+                    .filter(it -> Json.text(it.tree(), "spec", "secretName").equals(secret))
+                    .flatMap(it -> ofCertificate(it.tree(), secret).stream()),
+                bundle
+                    .find("Secret", secret, set.item())
+                    .flatMap(it -> ofSecret(it.tree()))
+                    .stream()))
         .findFirst();
   }
 

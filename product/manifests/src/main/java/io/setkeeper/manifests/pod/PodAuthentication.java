@@ -175,10 +175,8 @@ public record PodAuthentication(String secret, KeyDelivery delivery) {
     }
     editor
         .initContainers()
-        .removeIf(
-            it ->
-                Json.text(it, "name").equals(KEY)
-                    && Fields.texts(it, "command").contains(SERVER_FILE));
+        .removeIf(it ->
+            Json.text(it, "name").equals(KEY) && Fields.texts(it, "command").contains(SERVER_FILE));
     editor.removeUnmountedVolumes(VOLUMES::contains);
   }
 

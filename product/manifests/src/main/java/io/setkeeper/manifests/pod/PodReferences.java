@@ -56,11 +56,10 @@ public record PodReferences(JsonNode part) {
 
   private Stream<Reference> in(Kind kind, String... fields) {
     return Stream.of(fields)
-        .flatMap(
-            field ->
-                part.findValues(field).stream()
-                    .flatMap(found -> found.isArray() ? found.valueStream() : Stream.of(found))
-                    .flatMap(source -> of(kind, field, source)));
+        .flatMap(field ->
+            part.findValues(field).stream()
+                .flatMap(found -> found.isArray() ? found.valueStream() : Stream.of(found))
+                .flatMap(source -> of(kind, field, source)));
   }
 
   private static Stream<Reference> of(Kind kind, String field, JsonNode source) {

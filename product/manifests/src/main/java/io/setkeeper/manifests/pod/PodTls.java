@@ -86,12 +86,11 @@ public record PodTls(TlsUse use, Optional<TlsSecret> secret, boolean anyClient) 
   public static boolean mountsWhole(PodTemplate pod, String secret) {
     return pod.allContainers().stream()
         .flatMap(it -> it.mounts().stream())
-        .allMatch(
-            mount ->
-                pod.volume(Json.text(mount, "name")).stream()
-                    .filter(volume -> new PodReferences(volume).contains("Secret", secret))
-                    .allMatch(
-                        volume -> wholeSecret(volume).isPresent() && !Json.has(mount, "subPath")));
+        .allMatch(mount ->
+            pod.volume(Json.text(mount, "name")).stream()
+                .filter(volume -> new PodReferences(volume).contains("Secret", secret))
+                .allMatch(
+                    volume -> wholeSecret(volume).isPresent() && !Json.has(mount, "subPath")));
   }
 
   /**

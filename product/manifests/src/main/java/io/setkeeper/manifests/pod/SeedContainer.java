@@ -133,10 +133,9 @@ public final class SeedContainer {
             pod.sidecars().stream()
                 .limit(1)
                 .flatMap(it -> it.env().stream())
-                .filter(
-                    it ->
-                        Json.text(it, "name").equals(domain)
-                            && !pod.backup().orElseThrow().hasVariable(domain))
+                .filter(it ->
+                    Json.text(it, "name").equals(domain)
+                        && !pod.backup().orElseThrow().hasVariable(domain))
                 .map(ObjectNode::deepCopy))
         .toList();
   }

@@ -63,10 +63,8 @@ public record StandaloneConversion(
         PodEditor.env(server)
             .add(PodEditor.variable(MongodSpec.BITNAMI, "primary"))
             .add(PodEditor.variable("MONGODB_REPLICA_SET_NAME", setName));
-    keySecret.ifPresent(
-        it ->
-            env.add(
-                PodEditor.secretVariable("MONGODB_REPLICA_SET_KEY", it, PodAuthentication.KEY)));
+    keySecret.ifPresent(it ->
+        env.add(PodEditor.secretVariable("MONGODB_REPLICA_SET_KEY", it, PodAuthentication.KEY)));
     return template.containers().stream()
         .flatMap(Container::mountPaths)
         .noneMatch(it -> it.endsWith("/conf/mongodb.conf"));

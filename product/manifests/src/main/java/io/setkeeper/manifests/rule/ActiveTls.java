@@ -33,10 +33,9 @@ final class ActiveTls {
     PodTemplate pod = PodTemplate.ofSpec(set.pod());
     return ExternalIssuer.ofUnprotected(set, bundle).stream()
         .filter(_ -> PodTls.mountsWhole(pod, ExternalIssuer.unprotectedSecret(pod).orElseThrow()))
-        .map(
-            issuer ->
-                PodEditor.step(
-                    set, PodTls::mountActiveSecret, "mounts the active TLS Secret", issuer.risk()));
+        .map(issuer ->
+            PodEditor.step(
+                set, PodTls::mountActiveSecret, "mounts the active TLS Secret", issuer.risk()));
   }
 
   /** Adds the Secret and the permissions. In a sharded cluster, the config servers maintain it. */

@@ -61,13 +61,11 @@ final class ApiVersions implements Rule {
     return SUCCESSORS.stream()
         .filter(s -> item.kind().matches(s.kind) && item.apiVersion().matches(s.old))
         .findFirst()
-        .map(
-            s ->
-                step(
-                    item,
-                    s.now,
-                    "Kubernetes %s removed %s".formatted(s.gone, item.apiVersion())
-                        + defaults(item)));
+        .map(s ->
+            step(
+                item,
+                s.now,
+                "Kubernetes %s removed %s".formatted(s.gone, item.apiVersion()) + defaults(item)));
   }
 
   private static String defaults(Item item) {

@@ -47,12 +47,11 @@ final class BackupProcess implements Rule.OfSet {
   private static Step step(
       DeclaredSet set, Bundle bundle, BackupOptions backup, ModernizeOptions options) {
     BackupSupport.obstacle(set.pod(), set.member())
-        .ifPresent(
-            why -> {
-              throw new UnusableManifest(
-                  "%s in %s can't be backed up: %s".formatted(set.item(), set.item().file(), why),
-                  "Omit --backup");
-            });
+        .ifPresent(why -> {
+          throw new UnusableManifest(
+              "%s in %s can't be backed up: %s".formatted(set.item(), set.item().file(), why),
+              "Omit --backup");
+        });
 
     List<String> present = presentSecrets(set, bundle);
     List<String> secrets = present.isEmpty() ? List.of(set.backupSecret(), password(set)) : present;
@@ -111,14 +110,13 @@ final class BackupProcess implements Rule.OfSet {
     return options
         .backupImage()
         .or(() -> BackupImageName.beside(sidecar, backup.version()))
-        .orElseThrow(
-            () ->
-                new UnusableManifest(
-                    ("The sidecar of %s in %s has the image %s, and the backup image can't be"
-                            + " derived from that name")
-                        .formatted(set.item(), set.item().file(), sidecar),
-                    "Specify the image that you pushed: --backup-image IMAGE"
-                        + " (docs/deploy/images.md#push-the-images)"));
+        .orElseThrow(() ->
+            new UnusableManifest(
+                ("The sidecar of %s in %s has the image %s, and the backup image can't be"
+                        + " derived from that name")
+                    .formatted(set.item(), set.item().file(), sidecar),
+                "Specify the image that you pushed: --backup-image IMAGE"
+                    + " (docs/deploy/images.md#push-the-images)"));
   }
 
   private static String storage(DeclaredSet set, BackupOptions backup, ModernizeOptions options) {

@@ -39,12 +39,11 @@ final class BackupSnapshots implements Rule.OfSet {
         set.template().containers().stream()
             .filter(Container::isBackup)
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new UnusableManifest(
-                        "%s in %s has no backups, so --backup-snapshots has nothing to change"
-                            .formatted(set.item(), set.item().file()),
-                        "Add them: --backup REPOSITORY"));
+            .orElseThrow(() ->
+                new UnusableManifest(
+                    "%s in %s has no backups, so --backup-snapshots has nothing to change"
+                        .formatted(set.item(), set.item().file()),
+                    "Add them: --backup REPOSITORY"));
     if (backup.variable(SnapshotObjects.CLASS).equals(Optional.of(snapshotClass))) {
       return Stream.empty();
     }
@@ -68,17 +67,14 @@ final class BackupSnapshots implements Rule.OfSet {
     String name = SnapshotObjects.nameFor(set.name());
     return Stream.of("Role", "RoleBinding")
         .filter(kind -> bundle.find(kind, name, set.item()).isEmpty())
-        .map(
-            kind ->
-                Step.adding(
-                    set.item(),
-                    head(kind, name, set)
-                        + (kind.equals("Role")
-                            ? rules(name)
-                            : Permissions.grant(name, set, options)),
-                    kind + " " + name,
-                    "so that the pods' ServiceAccount may create pods",
-                    WHY));
+        .map(kind ->
+            Step.adding(
+                set.item(),
+                head(kind, name, set)
+                    + (kind.equals("Role") ? rules(name) : Permissions.grant(name, set, options)),
+                kind + " " + name,
+                "so that the pods' ServiceAccount may create pods",
+                WHY));
   }
 
   private static String head(String kind, String name, DeclaredSet set) {

@@ -33,19 +33,17 @@ final class BackupWorkVolume implements Rule.OfSet {
           : Stream.empty();
     }
     return options.backupWorkVolume().stream()
-        .filter(
-            size ->
-                !volume(set, set.template())
-                    .at("/ephemeral/volumeClaimTemplate/spec/resources/requests/storage")
-                    .asString("")
-                    .equals(size.text()))
-        .map(
-            size ->
-                PodEditor.step(
-                    set,
-                    editor -> change(set, editor, size, options),
-                    "a work volume of %s for the backups".formatted(size),
-                    "requested with --backup-work-volume: backups do not use the node's disk"));
+        .filter(size ->
+            !volume(set, set.template())
+                .at("/ephemeral/volumeClaimTemplate/spec/resources/requests/storage")
+                .asString("")
+                .equals(size.text()))
+        .map(size ->
+            PodEditor.step(
+                set,
+                editor -> change(set, editor, size, options),
+                "a work volume of %s for the backups".formatted(size),
+                "requested with --backup-work-volume: backups do not use the node's disk"));
   }
 
   static void remove(DeclaredSet set, PodEditor editor) {
@@ -80,11 +78,10 @@ final class BackupWorkVolume implements Rule.OfSet {
   private static ObjectNode volume(DeclaredSet set, PodTemplate pod) {
     return pod.backup()
         .flatMap(backup -> BackupDisk.workVolume(pod.spec(), backup.tree()))
-        .orElseThrow(
-            () ->
-                new UnusableManifest(
-                    "%s in %s has no backup container with a work directory, so --backup-work-volume has nothing to change"
-                        .formatted(set.item(), set.item().file()),
-                    "Add backups: --backup REPOSITORY"));
+        .orElseThrow(() ->
+            new UnusableManifest(
+                "%s in %s has no backup container with a work directory, so --backup-work-volume has nothing to change"
+                    .formatted(set.item(), set.item().file()),
+                "Add backups: --backup REPOSITORY"));
   }
 }

@@ -75,10 +75,9 @@ public final class ClientAccess {
   /** The Services that let clients from outside the cluster in. */
   public static Stream<Item> outside(DeclaredSet set, Bundle bundle) {
     return services(set, bundle)
-        .filter(
-            service ->
-                OUTSIDE.contains(Json.text(service.tree(), "spec", "type"))
-                    || !service.tree().path("spec").path("externalIPs").isEmpty());
+        .filter(service ->
+            OUTSIDE.contains(Json.text(service.tree(), "spec", "type"))
+                || !service.tree().path("spec").path("externalIPs").isEmpty());
   }
 
   /** The policies that cover the set's pods. */

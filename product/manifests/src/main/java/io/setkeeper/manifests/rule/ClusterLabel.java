@@ -17,14 +17,13 @@ final class ClusterLabel implements Rule.OfSet {
     return set
         .cluster()
         .filter(_ -> !set.labels().containsKey(Labels.CLUSTER))
-        .map(
-            name ->
-                PodEditor.step(
-                    set,
-                    pod -> pod.labels().put(Labels.CLUSTER, name),
-                    "the pods' label " + Labels.CLUSTER + ": " + Scalars.text(name),
-                    "the NetworkPolicies of the cluster's other parts allow traffic from pods"
-                        + " with this label"))
+        .map(name ->
+            PodEditor.step(
+                set,
+                pod -> pod.labels().put(Labels.CLUSTER, name),
+                "the pods' label " + Labels.CLUSTER + ": " + Scalars.text(name),
+                "the NetworkPolicies of the cluster's other parts allow traffic from pods"
+                    + " with this label"))
         .stream();
   }
 }

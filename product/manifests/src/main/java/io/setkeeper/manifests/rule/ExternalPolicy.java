@@ -45,13 +45,12 @@ public final class ExternalPolicy {
     Optional<Item> present = bundle.find("NetworkPolicy", name, set.item());
     if (ExternalRoutes.of(set).pattern().isEmpty()) {
       return present.filter(_ -> removesAll).stream()
-          .map(
-              it ->
-                  Step.of(
-                      it,
-                      new Edit.Drop(),
-                      "removed; also run kubectl delete networkpolicy " + name,
-                      "external access is disabled"));
+          .map(it ->
+              Step.of(
+                  it,
+                  new Edit.Drop(),
+                  "removed; also run kubectl delete networkpolicy " + name,
+                  "external access is disabled"));
     }
     String policy =
         Names.head("networking.k8s.io/v1", "NetworkPolicy", name, set)
@@ -69,13 +68,12 @@ public final class ExternalPolicy {
             """
                 .formatted(Yaml.map(set.ownLabels(), 6), set.port());
     return obstacle(set, bundle).filter(_ -> present.isEmpty()).stream()
-        .map(
-            other ->
-                Step.adding(
-                    set.item(),
-                    policy,
-                    "NetworkPolicy " + name,
-                    "which opens port %d for every source".formatted(set.port()),
-                    "%s would block external clients".formatted(other)));
+        .map(other ->
+            Step.adding(
+                set.item(),
+                policy,
+                "NetworkPolicy " + name,
+                "which opens port %d for every source".formatted(set.port()),
+                "%s would block external clients".formatted(other)));
   }
 }

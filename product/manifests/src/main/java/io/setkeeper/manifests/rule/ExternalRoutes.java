@@ -129,11 +129,8 @@ public final class ExternalRoutes implements Rule.OfSet {
   private static boolean isKeptBy(AddressPattern present, RoutableNames names, DeclaredSet set) {
     return of(set).ordinals().stream()
         .filter(ordinal -> present.address(ordinal).isPresent())
-        .allMatch(
-            ordinal ->
-                present
-                    .address(ordinal)
-                    .equals(names.pattern().flatMap(it -> it.address(ordinal))));
+        .allMatch(ordinal ->
+            present.address(ordinal).equals(names.pattern().flatMap(it -> it.address(ordinal))));
   }
 
   private static String option(NetworkSettings wish) {
@@ -198,14 +195,13 @@ public final class ExternalRoutes implements Rule.OfSet {
     }
     String place = place(set, wish);
     lacks(set)
-        .ifPresent(
-            lack -> {
-              throw new UnusableManifest(
-                  "%s %s, so it must not be reachable from outside".formatted(place, lack.cause()),
-                  set.member().gaps().isEmpty()
-                      ? "First run %s, and update these files".formatted(lack.remedy())
-                      : "Name all files with mongod's options: " + set.member().gaps().getFirst());
-            });
+        .ifPresent(lack -> {
+          throw new UnusableManifest(
+              "%s %s, so it must not be reachable from outside".formatted(place, lack.cause()),
+              set.member().gaps().isEmpty()
+                  ? "First run %s, and update these files".formatted(lack.remedy())
+                  : "Name all files with mongod's options: " + set.member().gaps().getFirst());
+        });
     requireRoutes(set, bundle, wish, access.pattern().get());
   }
 
@@ -265,30 +261,28 @@ public final class ExternalRoutes implements Rule.OfSet {
   private static Stream<Step> changed(
       DeclaredSet set, Bundle bundle, NetworkSettings wish, boolean removesAll) {
     return services(set, bundle).stream()
-        .flatMap(
-            service -> {
-              int ordinal = of(set).ordinalOf(service.tree()).orElseThrow();
-              if (!service.name().equals(of(set).name(ordinal))) {
-                return Stream.empty();
-              }
-              if (removesAll) {
-                return Stream.of(
-                    Step.of(
-                        service,
-                        new Edit.Drop(),
-                        "removed; also run kubectl delete service " + service.name(),
-                        "it exposes its pod, with or without horizons"));
-              }
-              return wanted(set, ordinal).stream()
-                  .map(
-                      it ->
-                          new Step(
-                              service,
-                              it.corrections(service.tree()),
-                              "now for " + it.address(),
-                              option(wish) + " gives its pod this address"))
-                  .filter(step -> !step.edits().isEmpty());
-            });
+        .flatMap(service -> {
+          int ordinal = of(set).ordinalOf(service.tree()).orElseThrow();
+          if (!service.name().equals(of(set).name(ordinal))) {
+            return Stream.empty();
+          }
+          if (removesAll) {
+            return Stream.of(
+                Step.of(
+                    service,
+                    new Edit.Drop(),
+                    "removed; also run kubectl delete service " + service.name(),
+                    "it exposes its pod, with or without horizons"));
+          }
+          return wanted(set, ordinal).stream()
+              .map(it ->
+                  new Step(
+                      service,
+                      it.corrections(service.tree()),
+                      "now for " + it.address(),
+                      option(wish) + " gives its pod this address"))
+              .filter(step -> !step.edits().isEmpty());
+        });
   }
 
   private static Stream<Step> added(DeclaredSet set, Bundle bundle, NetworkSettings wish) {
@@ -297,37 +291,33 @@ public final class ExternalRoutes implements Rule.OfSet {
     }
     List<JsonNode> present = services(set, bundle).stream().map(Item::tree).toList();
     return of(set).missing(present).stream()
-        .filter(
-            _ ->
-                wish.external().isPresent() || wish.memberNames().isPresent() || !present.isEmpty())
+        .filter(_ ->
+            wish.external().isPresent() || wish.memberNames().isPresent() || !present.isEmpty())
         .filter(ordinal -> bundle.find("Service", of(set).name(ordinal), set.item()).isEmpty())
         .flatMap(ordinal -> wanted(set, ordinal).stream())
-        .map(
-            it -> {
-              ObjectNode service =
-                  present.isEmpty()
-                      ? it.of(
-                          wish.externalType()
-                              .orElseGet(
-                                  () -> ExternalServices.Type.of(it.pattern(), it.address())))
-                      : it.like(present.getLast());
-              return Step.adding(
-                  set.item(),
-                  Yaml.block(service) + "\n",
-                  "Service %s of type %s".formatted(Json.name(service), PodService.typeOf(service)),
-                  "for " + it.address(),
-                  "a driver connects to each %s; this address must route to this Service"
-                      .formatted(set.is(ClusterRole.ROUTER) ? "router" : "member"));
-            });
+        .map(it -> {
+          ObjectNode service =
+              present.isEmpty()
+                  ? it.of(
+                      wish.externalType()
+                          .orElseGet(() -> ExternalServices.Type.of(it.pattern(), it.address())))
+                  : it.like(present.getLast());
+          return Step.adding(
+              set.item(),
+              Yaml.block(service) + "\n",
+              "Service %s of type %s".formatted(Json.name(service), PodService.typeOf(service)),
+              "for " + it.address(),
+              "a driver connects to each %s; this address must route to this Service"
+                  .formatted(set.is(ClusterRole.ROUTER) ? "router" : "member"));
+        });
   }
 
   private static Optional<PodService> wanted(DeclaredSet set, int ordinal) {
     return of(set)
         .pattern()
-        .flatMap(
-            pattern ->
-                pattern
-                    .address(ordinal)
-                    .map(address -> new PodService(set, pattern, ordinal, address)));
+        .flatMap(pattern ->
+            pattern
+                .address(ordinal)
+                .map(address -> new PodService(set, pattern, ordinal, address)));
   }
 }

@@ -78,8 +78,7 @@ public final class HeadlessService implements Rule.OfSet {
 
   private static Optional<Step> annotation(Item service) {
     return AnnotationRemoval.remove(service, JsonPointer.compile("/metadata"), OLD)
-        .map(
-            edit ->
-                Step.of(service, edit, "without the annotation " + OLD, FIELD + " replaced it"));
+        .map(edit ->
+            Step.of(service, edit, "without the annotation " + OLD, FIELD + " replaced it"));
   }
 }

@@ -157,30 +157,26 @@ public final class MaintenanceCronJob {
   /** The step that lets a set's CronJob run where its members now run; empty if it does. */
   public static Optional<Step> placementUpdate(DeclaredSet set, Bundle bundle) {
     return find("CronJob", name(set), set, bundle)
-        .filter(
-            _ ->
-                bundle
-                    .clusterOf(set)
-                    .filter(it -> it.is(ClusterRole.CONFIG))
-                    .findFirst()
-                    .map(it -> it.name().equals(set.name()))
-                    .orElse(set.cluster().isEmpty()))
-        .filter(
-            it ->
-                it.tree().at(POD).isObject()
-                    && !Meta.annotation(it.tree(), OWN_PLACEMENT).equals("true"))
-        .map(
-            it ->
-                new Step(
-                    it,
-                    List.copyOf(
-                        TreeDiff.between(
-                            POD,
-                            it.tree().at(POD),
-                            placed(it.tree().at(POD).deepCopy().asObject(), set, bundle))),
-                    "the node selector, node affinity, tolerations and pull Secrets of "
-                        + set.item(),
-                    "its pods must be able to start where the members do"))
+        .filter(_ ->
+            bundle
+                .clusterOf(set)
+                .filter(it -> it.is(ClusterRole.CONFIG))
+                .findFirst()
+                .map(it -> it.name().equals(set.name()))
+                .orElse(set.cluster().isEmpty()))
+        .filter(it ->
+            it.tree().at(POD).isObject()
+                && !Meta.annotation(it.tree(), OWN_PLACEMENT).equals("true"))
+        .map(it ->
+            new Step(
+                it,
+                List.copyOf(
+                    TreeDiff.between(
+                        POD,
+                        it.tree().at(POD),
+                        placed(it.tree().at(POD).deepCopy().asObject(), set, bundle))),
+                "the node selector, node affinity, tolerations and pull Secrets of " + set.item(),
+                "its pods must be able to start where the members do"))
         .filter(it -> !it.edits().isEmpty());
   }
 
@@ -213,33 +209,33 @@ public final class MaintenanceCronJob {
     ObjectNode image =
         set.keeper().orElseThrow().tree().deepCopy().asObject().retain("image", "imagePullPolicy");
     return """
-        containers:
-        - name: maintain
-          %s
-          command: [/opt/setkeeper/java/bin/java, "@/opt/setkeeper/maintain"]
-          args: [%s]
-          terminationMessagePolicy: FallbackToLogsOnError
-          resources:
-            requests:
-              cpu: 50m
-              memory: 192Mi
-            limits:
-              memory: 384Mi
-          securityContext:
-            runAsNonRoot: true
-            readOnlyRootFilesystem: true
-            allowPrivilegeEscalation: false
-            capabilities:
-              drop: [ALL]
-            seccompProfile:
-              type: RuntimeDefault
-          volumeMounts:
-          - name: tmp
-            mountPath: /tmp
-        volumes:
-        - name: tmp
-          emptyDir: {}
-        """
+    containers:
+    - name: maintain
+      %s
+      command: [/opt/setkeeper/java/bin/java, "@/opt/setkeeper/maintain"]
+      args: [%s]
+      terminationMessagePolicy: FallbackToLogsOnError
+      resources:
+        requests:
+          cpu: 50m
+          memory: 192Mi
+        limits:
+          memory: 384Mi
+      securityContext:
+        runAsNonRoot: true
+        readOnlyRootFilesystem: true
+        allowPrivilegeEscalation: false
+        capabilities:
+          drop: [ALL]
+        seccompProfile:
+          type: RuntimeDefault
+      volumeMounts:
+      - name: tmp
+        mountPath: /tmp
+    volumes:
+    - name: tmp
+      emptyDir: {}
+    """
         .formatted(Yaml.block(image).indent(2).strip(), Scalars.text(set.deploymentName()));
   }
 }

@@ -62,13 +62,12 @@ public final class MaintenancePermissions implements Rule.OfSet {
                 "it grants the Role to the CronJob's ServiceAccount"),
             role(set, bundle)
                 .filter(it -> !grants(it.tree()).equals(needed(set, bundle)))
-                .map(
-                    it ->
-                        new Step(
-                            it,
-                            Permissions.replaceRules(it, rules(set, bundle)),
-                            "names the set's current objects",
-                            WHY))
+                .map(it ->
+                    new Step(
+                        it,
+                        Permissions.replaceRules(it, rules(set, bundle)),
+                        "names the set's current objects",
+                        WHY))
                 .stream())
         .flatMap(steps -> steps);
   }
@@ -111,19 +110,19 @@ public final class MaintenancePermissions implements Rule.OfSet {
     List<String> pods = sets.stream().flatMap(it -> ResourceNames.pods(it).stream()).toList();
     MaintenancePolicy policy = MaintenanceAnnotations.policy(set.item().tree());
     return """
-        rules:
-        # Kubernetes can't restrict `list` and `create` to a set.
-        - apiGroups: [apps]
-          resources: [statefulsets]
-          verbs: [get, list]
-        - apiGroups: [""]
-          resources: [pods, persistentvolumeclaims, services]
-          verbs: [get, list]
-        - apiGroups: [""]
-          resources: [events]
-          verbs: [get, list, create, patch]
-        # Records each run, and the progress of its operations.
-        """
+    rules:
+    # Kubernetes can't restrict `list` and `create` to a set.
+    - apiGroups: [apps]
+      resources: [statefulsets]
+      verbs: [get, list]
+    - apiGroups: [""]
+      resources: [pods, persistentvolumeclaims, services]
+      verbs: [get, list]
+    - apiGroups: [""]
+      resources: [events]
+      verbs: [get, list, create, patch]
+    # Records each run, and the progress of its operations.
+    """
         + ResourceNames.item(
             "apps", "statefulsets", sets.stream().map(Json::name).toList(), "patch")
         + ResourceNames.item(
@@ -199,10 +198,9 @@ public final class MaintenancePermissions implements Rule.OfSet {
   private static String volumeRules(DeclaredSet set, MaintenancePolicy policy) {
     List<String> pvcs =
         set.pvcs().stream()
-            .flatMap(
-                pvc ->
-                    ResourceNames.pods(set.item().tree()).stream()
-                        .map(pod -> Json.name(pvc) + "-" + pod))
+            .flatMap(pvc ->
+                ResourceNames.pods(set.item().tree()).stream()
+                    .map(pod -> Json.name(pvc) + "-" + pod))
             .toList();
     if (!policy.rebuild() && !policy.spread()) {
       return ResourceNames.item("", "persistentvolumeclaims", pvcs, "patch");
@@ -218,11 +216,11 @@ public final class MaintenancePermissions implements Rule.OfSet {
 
   private static String placeholderRules(DeclaredSet set) {
     return """
-        # Before a member moves, short-lived placeholders test for room and keep it off crowded nodes.
-        - apiGroups: [""]
-          resources: [pods]
-          verbs: [create]
-        """
+    # Before a member moves, short-lived placeholders test for room and keep it off crowded nodes.
+    - apiGroups: [""]
+      resources: [pods]
+      verbs: [create]
+    """
         + ResourceNames.item("", "pods", placeholders(set), "delete");
   }
 

@@ -58,12 +58,11 @@ final class MaintenanceRequest implements Rule.OfSet {
       DeclaredSet set, Bundle bundle, MaintenanceOptions wanted) {
     return MaintenanceCronJob.find("CronJob", MaintenanceCronJob.name(set), set, bundle)
         .flatMap(it -> Fields.optional(it.tree(), "spec", "schedule"))
-        .or(
-            () ->
-                wanted
-                    .cronJob()
-                    .filter(_ -> !MaintenanceAnnotations.isScheduled(set.item().tree()))
-                    .map(_ -> MaintenanceOptions.DEFAULT_SCHEDULE));
+        .or(() ->
+            wanted
+                .cronJob()
+                .filter(_ -> !MaintenanceAnnotations.isScheduled(set.item().tree()))
+                .map(_ -> MaintenanceOptions.DEFAULT_SCHEDULE));
   }
 
   private static Stream<Step> removals(DeclaredSet set, Bundle bundle) {
@@ -71,12 +70,11 @@ final class MaintenanceRequest implements Rule.OfSet {
         .filter(it -> bundle.together(it, set.item()))
         .filter(
             it -> set.deploymentName().equals(Meta.labels(it.tree()).get(Labels.MAINTENANCE_OF)))
-        .map(
-            it ->
-                Step.of(
-                    it,
-                    new Edit.Drop(),
-                    "removed; kubectl apply does not delete it from the cluster",
-                    "requested with --no-maintenance"));
+        .map(it ->
+            Step.of(
+                it,
+                new Edit.Drop(),
+                "removed; kubectl apply does not delete it from the cluster",
+                "requested with --no-maintenance"));
   }
 }

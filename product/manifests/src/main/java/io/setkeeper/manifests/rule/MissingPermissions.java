@@ -27,10 +27,10 @@ public final class MissingPermissions implements Rule.OfSet {
   private static final JsonPointer RULES = JsonPointer.compile("/rules");
   static final String COORDINATOR_RULE =
       """
-   apiGroups: [apps]
-   resources: [statefulsets]
-   verbs: [get, list, watch]
-   """;
+      apiGroups: [apps]
+      resources: [statefulsets]
+      verbs: [get, list, watch]
+      """;
 
   @Override
   public Stream<Step> due(DeclaredSet set, Bundle bundle, ModernizeOptions options) {
@@ -75,13 +75,12 @@ public final class MissingPermissions implements Rule.OfSet {
     }
     return role(set, bundle)
         .filter(role -> !areIn(Stream.of(role.tree())))
-        .map(
-            role ->
-                Step.of(
-                    role,
-                    new Edit.Append(RULES, COORDINATOR_RULE),
-                    "may read all StatefulSets of the namespace",
-                    "the sidecar of the config servers finds shards and routers by their label"))
+        .map(role ->
+            Step.of(
+                role,
+                new Edit.Append(RULES, COORDINATOR_RULE),
+                "may read all StatefulSets of the namespace",
+                "the sidecar of the config servers finds shards and routers by their label"))
         .stream();
   }
 
@@ -95,15 +94,13 @@ public final class MissingPermissions implements Rule.OfSet {
     return Stream.concat(
             RelatedObjects.of("RoleBinding", set, bundle), bundle.items("ClusterRoleBinding"))
         .map(Item::tree)
-        .filter(
-            binding ->
-                Fields.objects(binding, "subjects").stream()
-                    .anyMatch(it -> Json.text(it, "name").equals(set.account().orElse("default"))))
-        .flatMap(
-            binding ->
-                bundle
-                    .items(Json.text(binding, "roleRef", "kind"))
-                    .filter(role -> role.name().equals(Json.text(binding, "roleRef", "name"))))
+        .filter(binding ->
+            Fields.objects(binding, "subjects").stream()
+                .anyMatch(it -> Json.text(it, "name").equals(set.account().orElse("default"))))
+        .flatMap(binding ->
+            bundle
+                .items(Json.text(binding, "roleRef", "kind"))
+                .filter(role -> role.name().equals(Json.text(binding, "roleRef", "name"))))
         .filter(role -> role.is("ClusterRole") || bundle.together(role, set.item()))
         .map(Item::tree);
   }
@@ -119,11 +116,10 @@ public final class MissingPermissions implements Rule.OfSet {
 
   static boolean allow(List<ObjectNode> rules, String group, String resource, String verb) {
     return rules.stream()
-        .anyMatch(
-            it ->
-                has(it, "apiGroups", group)
-                    && has(it, "resources", resource)
-                    && has(it, "verbs", verb));
+        .anyMatch(it ->
+            has(it, "apiGroups", group)
+                && has(it, "resources", resource)
+                && has(it, "verbs", verb));
   }
 
   private static boolean has(JsonNode rule, String field, String value) {

@@ -37,13 +37,12 @@ final class MissingShells implements Rule.OfSet {
     String[] path = Stream.concat(place.stream(), Stream.of("exec")).toArray(String[]::new);
     return ShellOfMongo.missing(
             Fields.texts(Json.at(mongod.tree(), path), "command"), mongod.image())
-        .map(
-            shell ->
-                Step.of(
-                    set.item(),
-                    new Edit.Remove(at(mongod, place)),
-                    "mongod without its %s that calls %s".formatted(place.getLast(), shell),
-                    "image %s has no %s, so it always fails".formatted(mongod.image(), shell)));
+        .map(shell ->
+            Step.of(
+                set.item(),
+                new Edit.Remove(at(mongod, place)),
+                "mongod without its %s that calls %s".formatted(place.getLast(), shell),
+                "image %s has no %s, so it always fails".formatted(mongod.image(), shell)));
   }
 
   /** The path of the entry; that of {@code lifecycle} if the hook is all that it has. */

@@ -20,12 +20,11 @@ final class NoRestoreTest implements Rule.OfSet {
     Container backup =
         set.template()
             .backup()
-            .orElseThrow(
-                () ->
-                    new UnusableManifest(
-                        "%s in %s has no backup container, so --no-restore-test has nothing to change"
-                            .formatted(set.item(), set.item().file()),
-                        "Add backups: --backup REPOSITORY"));
+            .orElseThrow(() ->
+                new UnusableManifest(
+                    "%s in %s has no backup container, so --no-restore-test has nothing to change"
+                        .formatted(set.item(), set.item().file()),
+                    "Add backups: --backup REPOSITORY"));
     Step step =
         PodEditor.step(
             set,

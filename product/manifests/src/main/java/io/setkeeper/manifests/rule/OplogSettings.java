@@ -59,21 +59,19 @@ final class OplogSettings implements Rule.OfSet {
     return outdated.isPresent()
         ? editor
             .remove(outdated.get())
-            .map(
-                it ->
-                    it.step(
-                        set,
-                        bundle,
-                        "mongod without its previous " + OplogAnnotations.RETENTION_OPTION,
-                        "it differs from the declared retention"))
+            .map(it ->
+                it.step(
+                    set,
+                    bundle,
+                    "mongod without its previous " + OplogAnnotations.RETENTION_OPTION,
+                    "it differs from the declared retention"))
         : editor
             .add(missing.get())
-            .map(
-                it ->
-                    it.step(
-                        set,
-                        bundle,
-                        "mongod with " + missing.get(),
-                        "a restart would delete the oplog entries that only the retention keeps"));
+            .map(it ->
+                it.step(
+                    set,
+                    bundle,
+                    "mongod with " + missing.get(),
+                    "a restart would delete the oplog entries that only the retention keeps"));
   }
 }

@@ -32,13 +32,12 @@ public final class OwnPodsOnly implements Rule.OfSet {
   public static Optional<Step> step(DeclaredSet set, Bundle bundle) {
     return bundle
         .find("Role", Names.of("Role", set), set.item())
-        .map(
-            role ->
-                new Step(
-                    role,
-                    List.copyOf(edits(role.tree(), set.item().tree())),
-                    "may patch only the pods of " + set.name(),
-                    "a sidecar writes only to its own pod"))
+        .map(role ->
+            new Step(
+                role,
+                List.copyOf(edits(role.tree(), set.item().tree())),
+                "may patch only the pods of " + set.name(),
+                "a sidecar writes only to its own pod"))
         .filter(step -> !step.edits().isEmpty());
   }
 
@@ -54,10 +53,9 @@ public final class OwnPodsOnly implements Rule.OfSet {
   /** The Roles and ClusterRoles in the files with which the set's pods may patch any pod. */
   public static Stream<JsonNode> broadRoles(DeclaredSet set, Bundle bundle) {
     return MissingPermissions.bound(set, bundle)
-        .filter(
-            role ->
-                Fields.objects(role, "rules").stream()
-                    .anyMatch(it -> patchesPods(it) && it.path(NAMES).isEmpty()));
+        .filter(role ->
+            Fields.objects(role, "rules").stream()
+                .anyMatch(it -> patchesPods(it) && it.path(NAMES).isEmpty()));
   }
 
   private static boolean patchesPods(ObjectNode rule) {

@@ -108,15 +108,15 @@ final class Permissions {
     String namespace =
         set.item().namespace().isEmpty() ? options.namespace() : set.item().namespace();
     return """
-        roleRef:
-          apiGroup: rbac.authorization.k8s.io
-          kind: Role
-          name: %s
-        subjects:
-        - kind: ServiceAccount
-          name: %s
-          namespace: %s
-        """
+    roleRef:
+      apiGroup: rbac.authorization.k8s.io
+      kind: Role
+      name: %s
+    subjects:
+    - kind: ServiceAccount
+      name: %s
+      namespace: %s
+    """
         .formatted(role, Scalars.text(account), Scalars.text(namespace));
   }
 

@@ -85,18 +85,14 @@ record PodService(DeclaredSet set, AddressPattern pattern, int ordinal, HostPort
     metadata.remove("annotations");
     for (String field : List.of("labels", "annotations")) {
       Fields.strings(sibling, "metadata", field)
-          .forEach(
-              (key, value) ->
-                  Json.with(metadata, field)
-                      .put(
-                          key,
-                          names
-                              .matcher(value)
-                              .replaceAll(
-                                  it ->
-                                      it.group().equals(host)
-                                          ? address.host()
-                                          : all().pod(ordinal))));
+          .forEach((key, value) ->
+              Json.with(metadata, field)
+                  .put(
+                      key,
+                      names
+                          .matcher(value)
+                          .replaceAll(it ->
+                              it.group().equals(host) ? address.host() : all().pod(ordinal))));
     }
     HOSTNAMES.stream()
         .filter(key -> Json.has(metadata, "annotations", key))
@@ -122,10 +118,9 @@ record PodService(DeclaredSet set, AddressPattern pattern, int ordinal, HostPort
             JsonPointer.compile("/spec/ports/0")
                 .appendProperty(
                     typeOf(service) == ExternalServices.Type.LoadBalancer ? "port" : "nodePort"))
-        .filter(
-            _ ->
-                Json.same(
-                    service.at("/spec/ports/0/targetPort"), wanted.at("/spec/ports/0/targetPort")))
+        .filter(_ ->
+            Json.same(
+                service.at("/spec/ports/0/targetPort"), wanted.at("/spec/ports/0/targetPort")))
         .filter(at -> service.at(at).isValueNode() && wanted.at(at).isValueNode())
         .filter(at -> !Json.same(service.at(at), wanted.at(at)))
         .<Edit>map(at -> new Edit.Replace(at, wanted.at(at)))

@@ -35,10 +35,9 @@ final class PolicyAdditions implements Rule.OfSet {
                     port -> allow(forNamedPort(set, ingress, port), port, "--allow-port names it")),
             clientRule(set, ingress, options.network().ports()).stream(),
             mesh.tunnel(set.port()).stream()
-                .flatMap(
-                    tunnel ->
-                        Stream.of(ingress, egress)
-                            .flatMap(rules -> allow(ofMongod(rules), tunnel.port(), why(tunnel)))),
+                .flatMap(tunnel ->
+                    Stream.of(ingress, egress)
+                        .flatMap(rules -> allow(ofMongod(rules), tunnel.port(), why(tunnel)))),
             probes(set, ingress, mesh).stream())
         .flatMap(steps -> steps);
   }
@@ -78,26 +77,24 @@ final class PolicyAdditions implements Rule.OfSet {
     }
     return ofMongod(ingress)
         .findFirst()
-        .map(
-            rule ->
-                Step.of(
-                    rule.policy(),
-                    new Edit.Append(rule.at().head(), ClientAccess.clientRule(ports)),
-                    "ingress from the clients on port "
-                        + ports.stream().map(String::valueOf).collect(Collectors.joining(", ")),
-                    "--allow-port names it"));
+        .map(rule ->
+            Step.of(
+                rule.policy(),
+                new Edit.Append(rule.at().head(), ClientAccess.clientRule(ports)),
+                "ingress from the clients on port "
+                    + ports.stream().map(String::valueOf).collect(Collectors.joining(", ")),
+                "--allow-port names it"));
   }
 
   private static Stream<Step> allow(Stream<PolicyRule> rules, int port, String why) {
     return rules
         .filter(rule -> !rule.allows(port))
-        .map(
-            rule ->
-                Step.of(
-                    rule.policy(),
-                    new Edit.Append(rule.at().appendProperty("ports"), "port: " + port),
-                    "%s also on port %d".formatted(rule.direction().field(), port),
-                    why));
+        .map(rule ->
+            Step.of(
+                rule.policy(),
+                new Edit.Append(rule.at().appendProperty("ports"), "port: " + port),
+                "%s also on port %d".formatted(rule.direction().field(), port),
+                why));
   }
 
   /** A policy that lets the probes in over IPv4 is ready for the mesh, and stays so with IPv6. */
@@ -119,24 +116,22 @@ final class PolicyAdditions implements Rule.OfSet {
   private static Optional<Step> probesFrom(List<PolicyRule> ingress, String address) {
     return ofMongod(ingress)
         .findFirst()
-        .map(
-            rule ->
-                Step.of(
-                    rule.policy(),
-                    new Edit.Append(
-                        rule.at().head(), "from:\n- ipBlock:\n    cidr: %s\n".formatted(address)),
-                    "ingress also from " + address,
-                    "under Istio's ambient mode, the kubelet's probes and hooks come from there"));
+        .map(rule ->
+            Step.of(
+                rule.policy(),
+                new Edit.Append(
+                    rule.at().head(), "from:\n- ipBlock:\n    cidr: %s\n".formatted(address)),
+                "ingress also from " + address,
+                "under Istio's ambient mode, the kubelet's probes and hooks come from there"));
   }
 
   private static Stream<PolicyRule> ofMongod(List<PolicyRule> rules) {
     return rules.stream()
         .filter(rule -> rule.allows(rule.set().port()) && !rule.isOnlyForProbes())
         .filter(rule -> !rule.policy().name().equals(ExternalPolicy.name(rule.set().name())))
-        .filter(
-            rule ->
-                Fields.matches(
-                    rule.set().selector(),
-                    Fields.strings(rule.policy().tree(), "spec", "podSelector", "matchLabels")));
+        .filter(rule ->
+            Fields.matches(
+                rule.set().selector(),
+                Fields.strings(rule.policy().tree(), "spec", "podSelector", "matchLabels")));
   }
 }

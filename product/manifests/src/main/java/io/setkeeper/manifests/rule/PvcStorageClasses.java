@@ -34,12 +34,10 @@ public final class PvcStorageClasses implements Rule.OfSet {
   @Override
   public Stream<Step> due(DeclaredSet set, Bundle bundle, ModernizeOptions options) {
     return options.storageClass().stream()
-        .flatMap(
-            wanted ->
-                IntStream.range(0, set.pvcs().size())
-                    .mapToObj(
-                        i -> step(set.item(), PodPaths.CLAIM_TEMPLATES.appendIndex(i), wanted))
-                    .flatMap(Optional::stream));
+        .flatMap(wanted ->
+            IntStream.range(0, set.pvcs().size())
+                .mapToObj(i -> step(set.item(), PodPaths.CLAIM_TEMPLATES.appendIndex(i), wanted))
+                .flatMap(Optional::stream));
   }
 
   /**
@@ -72,10 +70,8 @@ public final class PvcStorageClasses implements Rule.OfSet {
   /** Whether PVCs that name no class get this StorageClass. */
   public static boolean isDefault(JsonNode storageClass) {
     return Stream.of("storageclass", "storageclass.beta")
-        .anyMatch(
-            it ->
-                Meta.annotation(storageClass, it + ".kubernetes.io/is-default-class")
-                    .equals("true"));
+        .anyMatch(it ->
+            Meta.annotation(storageClass, it + ".kubernetes.io/is-default-class").equals("true"));
   }
 
   private static Optional<Step> step(Item item, JsonPointer at, String wanted) {

@@ -22,21 +22,18 @@ final class RefusedOptions implements Rule.OfSet {
 
   private static Optional<Step> step(DeclaredSet set, Bundle bundle, MongodOption option) {
     return RemovedOptions.of(option.flag(), option.value())
-        .filter(
-            removed ->
-                (!removed.isValue() && RemovedOptions.isRefused(option, Optional.empty()))
-                    || RemovedOptions.isRefused(option, set.member().version()))
-        .flatMap(
-            removed ->
-                new OptionEditor(set.template(), set.member())
-                    .remove(option)
-                    .map(
-                        edit ->
-                            edit.step(
-                                set,
-                                bundle,
-                                "mongod without " + name(option),
-                                removed.reason() + "; a mongod with it does not start")));
+        .filter(removed ->
+            (!removed.isValue() && RemovedOptions.isRefused(option, Optional.empty()))
+                || RemovedOptions.isRefused(option, set.member().version()))
+        .flatMap(removed ->
+            new OptionEditor(set.template(), set.member())
+                .remove(option)
+                .map(edit ->
+                    edit.step(
+                        set,
+                        bundle,
+                        "mongod without " + name(option),
+                        removed.reason() + "; a mongod with it does not start")));
   }
 
   private static String name(MongodOption option) {

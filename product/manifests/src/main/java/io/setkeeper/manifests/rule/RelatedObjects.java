@@ -31,13 +31,11 @@ public final class RelatedObjects {
     return service
         .text()
         .selector()
-        .filter(
-            wanted ->
-                wanted.entrySet().stream()
-                    .allMatch(
-                        label ->
-                            label.getKey().equals(Labels.ROLE)
-                                || label.getValue().equals(set.labels().get(label.getKey()))))
+        .filter(wanted ->
+            wanted.entrySet().stream()
+                .allMatch(label ->
+                    label.getKey().equals(Labels.ROLE)
+                        || label.getValue().equals(set.labels().get(label.getKey()))))
         .isPresent();
   }
 

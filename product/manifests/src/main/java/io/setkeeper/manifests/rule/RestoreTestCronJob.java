@@ -109,12 +109,11 @@ public final class RestoreTestCronJob {
     PodTemplate pod = PodTemplate.of(statefulSet);
     ObjectNode backup = pod.backup().orElseThrow().tree().deepCopy().asObject();
     new PodEditor.NamedList(backup, "envFrom")
-        .removeIf(
-            source ->
-                Json.text(source, "prefix").equals(BackupSecrets.SECOND)
-                    || pod.sidecars().stream()
-                        .anyMatch(
-                            it -> it.tree().path("envFrom").valueStream().anyMatch(source::equals)))
+        .removeIf(source ->
+            Json.text(source, "prefix").equals(BackupSecrets.SECOND)
+                || pod.sidecars().stream()
+                    .anyMatch(
+                        it -> it.tree().path("envFrom").valueStream().anyMatch(source::equals)))
         .omitIfEmpty();
     return backup.retain("image", "envFrom");
   }
@@ -278,13 +277,10 @@ public final class RestoreTestCronJob {
     ObjectNode test = container(set, hasPvc);
     BackupDisk.workVolume(editor.spec(), test)
         .map(it -> it.retain("name"))
-        .ifPresent(
-            it ->
-                it.set(
-                    hasPvc ? "persistentVolumeClaim" : "emptyDir",
-                    hasPvc
-                        ? Json.object().put("claimName", name(set.item().tree()))
-                        : Json.object()));
+        .ifPresent(it ->
+            it.set(
+                hasPvc ? "persistentVolumeClaim" : "emptyDir",
+                hasPvc ? Json.object().put("claimName", name(set.item().tree())) : Json.object()));
     var _ = new AuxiliaryPod(editor).run(test);
     for (Container init : editor.pod().initContainers()) {
       PodEditor.mounts(init.tree()).removeIf(ServiceAccountToken::isMount);

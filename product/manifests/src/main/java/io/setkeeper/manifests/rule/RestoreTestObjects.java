@@ -204,9 +204,8 @@ public final class RestoreTestObjects implements Rule.OfSet {
     if (RestoreTestCronJob.container(cronJob.get().tree())
         .filter(it -> it.image().equals(Json.text(wanted, "image")))
         // A check sees only the sources that the files lack. It has the others' variables.
-        .filter(
-            it ->
-                Fields.objects(it.tree(), "envFrom").containsAll(Fields.objects(wanted, "envFrom")))
+        .filter(it ->
+            Fields.objects(it.tree(), "envFrom").containsAll(Fields.objects(wanted, "envFrom")))
         .isEmpty()) {
       found.add(
           CheckCode.BACKUP.warning(

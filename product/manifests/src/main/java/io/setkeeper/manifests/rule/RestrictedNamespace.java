@@ -63,24 +63,23 @@ public final class RestrictedNamespace implements Rule.OfSet {
   private static Optional<Step> pod(DeclaredSet set) {
     return user(set)
         .filter(_ -> !set.pod().has(CONTEXT))
-        .map(
-            user ->
-                Step.of(
-                    set.item(),
-                    new Edit.Put(PodPaths.POD, context(set, user), Optional.of("containers")),
-                    "the pod's securityContext, with user " + user,
-                    "its namespace enforces the Pod Security Standard \"restricted\""));
+        .map(user ->
+            Step.of(
+                set.item(),
+                new Edit.Put(PodPaths.POD, context(set, user), Optional.of("containers")),
+                "the pod's securityContext, with user " + user,
+                "its namespace enforces the Pod Security Standard \"restricted\""));
   }
 
   private static String context(DeclaredSet set, int user) {
     return """
-        securityContext:
-          runAsNonRoot: true
-          runAsUser: %1$s%2$s
-          fsGroup: %1$s
-          seccompProfile:
-            type: RuntimeDefault
-        """
+    securityContext:
+      runAsNonRoot: true
+      runAsUser: %1$s%2$s
+      fsGroup: %1$s
+      seccompProfile:
+        type: RuntimeDefault
+    """
         .formatted(user, group(set, user));
   }
 

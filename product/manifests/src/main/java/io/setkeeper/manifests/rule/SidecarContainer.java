@@ -24,13 +24,12 @@ final class SidecarContainer implements Rule.OfSet {
   @Override
   public Stream<Step> due(DeclaredSet set, Bundle bundle, ModernizeOptions options) {
     return set.keeper()
-        .map(
-            sidecar ->
-                Stream.of(
-                        backupImage(set, sidecar, options),
-                        image(set, sidecar, options),
-                        command(set, sidecar))
-                    .flatMap(steps -> steps))
+        .map(sidecar ->
+            Stream.of(
+                    backupImage(set, sidecar, options),
+                    image(set, sidecar, options),
+                    command(set, sidecar))
+                .flatMap(steps -> steps))
         .orElseGet(() -> Stream.of(added(set, options)));
   }
 
@@ -42,19 +41,17 @@ final class SidecarContainer implements Rule.OfSet {
       DeclaredSet set, Container sidecar, ModernizeOptions options) {
     return set.template().initContainers().stream()
         .filter(Container::installsBackup)
-        .flatMap(
-            program ->
-                options.backupImage().or(() -> following(program, sidecar, options)).stream()
-                    .filter(image -> !image.equals(program.image()))
-                    .map(
-                        image ->
-                            replacement(
-                                set,
-                                program,
-                                image,
-                                options.backupImage().isPresent()
-                                    ? "requested with --backup-image"
-                                    : "it is derived from the sidecar's image, as before")));
+        .flatMap(program ->
+            options.backupImage().or(() -> following(program, sidecar, options)).stream()
+                .filter(image -> !image.equals(program.image()))
+                .map(image ->
+                    replacement(
+                        set,
+                        program,
+                        image,
+                        options.backupImage().isPresent()
+                            ? "requested with --backup-image"
+                            : "it is derived from the sidecar's image, as before")));
   }
 
   private static Optional<String> following(

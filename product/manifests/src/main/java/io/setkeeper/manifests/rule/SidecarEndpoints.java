@@ -19,9 +19,8 @@ final class SidecarEndpoints implements Rule.OfSet {
     return set.keeperPort() == 0
         ? Stream.empty()
         : set.keeper().stream()
-            .flatMap(
-                sidecar ->
-                    Stream.of(port(set, sidecar), readiness(set, sidecar), liveness(set, sidecar)))
+            .flatMap(sidecar ->
+                Stream.of(port(set, sidecar), readiness(set, sidecar), liveness(set, sidecar)))
             .flatMap(Optional::stream);
   }
 

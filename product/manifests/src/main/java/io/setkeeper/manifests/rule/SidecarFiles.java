@@ -41,11 +41,10 @@ final class SidecarFiles implements Rule.OfSet {
   @Override
   public Stream<Step> due(DeclaredSet set, Bundle bundle, ModernizeOptions options) {
     return set.keeper().stream()
-        .flatMap(
-            sidecar ->
-                Stream.concat(
-                    needed(set, sidecar).flatMap(file -> step(set, sidecar, file).stream()),
-                    tls(set, sidecar).stream()));
+        .flatMap(sidecar ->
+            Stream.concat(
+                needed(set, sidecar).flatMap(file -> step(set, sidecar, file).stream()),
+                tls(set, sidecar).stream()));
   }
 
   private static Stream<Needed> needed(DeclaredSet set, Container sidecar) {
@@ -54,14 +53,13 @@ final class SidecarFiles implements Rule.OfSet {
     if (member.requiresAuth()) {
       member
           .value("--keyFile")
-          .ifPresent(
-              path ->
-                  files.add(
-                      new Needed(
-                          SidecarContract.KEY_FILE,
-                          path,
-                          "the members require authentication, and accept the key file even"
-                              + " before the first user exists")));
+          .ifPresent(path ->
+              files.add(
+                  new Needed(
+                      SidecarContract.KEY_FILE,
+                      path,
+                      "the members require authentication, and accept the key file even"
+                          + " before the first user exists")));
     }
     if (member.demandsTls()) {
       member

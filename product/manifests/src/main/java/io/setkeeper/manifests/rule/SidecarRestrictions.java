@@ -30,12 +30,11 @@ final class SidecarRestrictions implements Rule.OfSet {
   public Stream<Step> due(DeclaredSet set, Bundle bundle, ModernizeOptions options) {
     return set.keeper().stream()
         .filter(sidecar -> !sidecar.tree().has("securityContext"))
-        .map(
-            sidecar ->
-                Step.of(
-                    set.item(),
-                    new Edit.Put(sidecar.at(), CONTEXT, Optional.empty()),
-                    "container %s: securityContext with no privileges".formatted(sidecar.name()),
-                    "it does not run as root, writes only to volumes and needs no capabilities"));
+        .map(sidecar ->
+            Step.of(
+                set.item(),
+                new Edit.Put(sidecar.at(), CONTEXT, Optional.empty()),
+                "container %s: securityContext with no privileges".formatted(sidecar.name()),
+                "it does not run as root, writes only to volumes and needs no capabilities"));
   }
 }

@@ -19,13 +19,12 @@ final class SidecarVariables implements Rule.OfSet {
   @Override
   public Stream<Step> due(DeclaredSet set, Bundle bundle, ModernizeOptions options) {
     return set.keeper().stream()
-        .flatMap(
-            sidecar ->
-                Stream.of(
-                    labels(set, sidecar),
-                    service(set, sidecar),
-                    port(set, sidecar),
-                    configServer(set, sidecar)))
+        .flatMap(sidecar ->
+            Stream.of(
+                labels(set, sidecar),
+                service(set, sidecar),
+                port(set, sidecar),
+                configServer(set, sidecar)))
         .flatMap(Optional::stream);
   }
 
@@ -51,15 +50,14 @@ final class SidecarVariables implements Rule.OfSet {
     return sidecar
         .variable(SidecarContract.SERVICE)
         .filter(name -> !set.service().isEmpty() && !name.equals(set.service()))
-        .map(
-            name ->
-                new VariableSteps(set, sidecar)
-                    .set(
-                        SidecarContract.SERVICE,
-                        set.service(),
-                        ("a pod has a name only under the StatefulSet's own serviceName: those"
-                                + " under %s do not resolve")
-                            .formatted(name)));
+        .map(name ->
+            new VariableSteps(set, sidecar)
+                .set(
+                    SidecarContract.SERVICE,
+                    set.service(),
+                    ("a pod has a name only under the StatefulSet's own serviceName: those"
+                            + " under %s do not resolve")
+                        .formatted(name)));
   }
 
   private static Optional<Step> port(DeclaredSet set, Container sidecar) {

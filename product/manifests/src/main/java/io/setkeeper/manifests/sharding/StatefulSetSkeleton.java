@@ -66,12 +66,11 @@ record StatefulSetSkeleton(ClusterParts parts, String name) {
     ObjectNode labels = Json.with(selector(), "matchLabels").put(Labels.CLUSTER, parts.cluster());
     Map<String, String> selecting = new StatefulSetObject(parts.model()).selector();
     modelLabels()
-        .forEach(
-            (key, value) -> {
-              if (!selecting.containsKey(key) && !OF_THE_MODEL.matcher(key).matches()) {
-                labels.put(key, value);
-              }
-            });
+        .forEach((key, value) -> {
+          if (!selecting.containsKey(key) && !OF_THE_MODEL.matcher(key).matches()) {
+            labels.put(key, value);
+          }
+        });
     return labels;
   }
 

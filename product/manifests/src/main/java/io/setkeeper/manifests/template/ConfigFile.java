@@ -126,12 +126,11 @@ public final class ConfigFile {
   /** The options in a file; empty if it is neither YAML nor such lines. */
   static Optional<List<MongodOption>> options(ContainerFiles.TextFile file) {
     return entries(file)
-        .map(
-            all ->
-                all.stream()
-                    .filter(it -> it.shape() != Shape.LINE || !it.value().equals("false"))
-                    .map(Entry::option)
-                    .toList());
+        .map(all ->
+            all.stream()
+                .filter(it -> it.shape() != Shape.LINE || !it.value().equals("false"))
+                .map(Entry::option)
+                .toList());
   }
 
   /**
@@ -177,11 +176,8 @@ public final class ConfigFile {
             .flatMap(Node::getStartMark)
             .map(it -> it.getLine() + 1);
       }
-      return root.flatMap(
-              _ ->
-                  lines.stream()
-                      .filter(it -> !it.isEmpty() && !LINE.matcher(it).matches())
-                      .findFirst())
+      return root.flatMap(_ ->
+              lines.stream().filter(it -> !it.isEmpty() && !LINE.matcher(it).matches()).findFirst())
           .map(it -> lines.indexOf(it) + 1);
     } catch (ScannerException | ParserException | ComposerException e) {
       return e.getProblemMark().map(it -> it.getLine() + 1);

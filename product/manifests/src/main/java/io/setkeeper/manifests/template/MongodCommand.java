@@ -238,14 +238,13 @@ public record MongodCommand(
         List<Argument> words = new ArrayList<>();
         command.stream()
             .dropWhile(word -> KEYWORDS.contains(word.text()))
-            .map(
-                word ->
-                    new Argument(
-                        word.text(),
-                        word.known()
-                            && arguments.stream()
-                                .noneMatch(it -> !it.known() && word.text().contains(it.text())),
-                        origin(word, script, arguments, origin)))
+            .map(word ->
+                new Argument(
+                    word.text(),
+                    word.known()
+                        && arguments.stream()
+                            .noneMatch(it -> !it.known() && word.text().contains(it.text())),
+                    origin(word, script, arguments, origin)))
             .forEach(words::add);
         if (!words.isEmpty() && mentions(words)) {
           Optional<MongodCommand> here = program(words, depth - 1);

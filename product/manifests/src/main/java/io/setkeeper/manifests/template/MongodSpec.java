@@ -56,28 +56,23 @@ public record MongodSpec(
     List<String> gaps = new ArrayList<>(command.gaps());
     options.stream()
         .filter(option -> !option.flag().startsWith("-"))
-        .forEach(
-            option ->
-                gaps.add("its argument %s is known only at run time".formatted(option.flag())));
+        .forEach(option ->
+            gaps.add("its argument %s is known only at run time".formatted(option.flag())));
     options.stream()
         .filter(option -> option.flag().equals("--config"))
         .map(MongodOption::value)
         .toList()
-        .forEach(
-            path ->
-                files
-                    .find(path)
-                    .ifPresentOrElse(
-                        file ->
-                            ConfigFile.options(file)
-                                .ifPresentOrElse(
-                                    options::addAll,
-                                    () ->
-                                        gaps.add(
-                                            "its config file %s can't be read".formatted(path))),
-                        () ->
-                            gaps.add(
-                                "its config file %s is not in these manifests".formatted(path))));
+        .forEach(path ->
+            files
+                .find(path)
+                .ifPresentOrElse(
+                    file ->
+                        ConfigFile.options(file)
+                            .ifPresentOrElse(
+                                options::addAll,
+                                () -> gaps.add("its config file %s can't be read".formatted(path))),
+                    () ->
+                        gaps.add("its config file %s is not in these manifests".formatted(path))));
     return new MongodSpec(container, command, options, gaps);
   }
 
@@ -125,11 +120,10 @@ public record MongodSpec(
     return value("--port")
         .filter(port -> port.matches("[1-9][0-9]{0,4}"))
         .map(Integer::parseInt)
-        .orElseGet(
-            () ->
-                has("--shardsvr")
-                    ? SHARD_PORT
-                    : has("--configsvr") ? CONFIG_SERVER_PORT : HostPort.DEFAULT_PORT);
+        .orElseGet(() ->
+            has("--shardsvr")
+                ? SHARD_PORT
+                : has("--configsvr") ? CONFIG_SERVER_PORT : HostPort.DEFAULT_PORT);
   }
 
   /** The cache size in GB that the options set, if it is not smaller than a memory limit. */
@@ -189,11 +183,10 @@ public record MongodSpec(
       return true;
     }
     return value("--bind_ip")
-        .map(
-            addresses ->
-                List.of(addresses.split(",", 0)).stream()
-                    .map(String::strip)
-                    .anyMatch(a -> !a.equals("localhost") && !a.matches("127\\..*|::1|/.*")))
+        .map(addresses ->
+            List.of(addresses.split(",", 0)).stream()
+                .map(String::strip)
+                .anyMatch(a -> !a.equals("localhost") && !a.matches("127\\..*|::1|/.*")))
         .orElseGet(() -> usesEntryPoint());
   }
 

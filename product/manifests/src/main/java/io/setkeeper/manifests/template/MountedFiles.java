@@ -23,13 +23,12 @@ record MountedFiles(JsonNode pod, Container container, ConfigMaps configMaps)
   @Override
   public Optional<TextFile> find(String path) {
     return mount(path)
-        .flatMap(
-            mount -> {
-              JsonNode volume = volume(Json.text(mount, "name"));
-              return Json.has(volume, "emptyDir")
-                  ? copied(path.substring(path.lastIndexOf('/') + 1))
-                  : read(volume, relative(mount, path));
-            });
+        .flatMap(mount -> {
+          JsonNode volume = volume(Json.text(mount, "name"));
+          return Json.has(volume, "emptyDir")
+              ? copied(path.substring(path.lastIndexOf('/') + 1))
+              : read(volume, relative(mount, path));
+        });
   }
 
   /** The mount that holds a path: the one with the longest matching path. */

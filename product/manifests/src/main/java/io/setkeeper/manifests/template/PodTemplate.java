@@ -137,10 +137,8 @@ public record PodTemplate(JsonNode spec, ConfigMaps configMaps) {
   public Optional<MongodSpec> router() {
     return containers().stream()
         .filter(container -> !container.isSidecar() && !container.isBackup())
-        .flatMap(
-            container ->
-                MongodSpec.routerOf(container, new MountedFiles(spec, container, configMaps))
-                    .stream())
+        .flatMap(container ->
+            MongodSpec.routerOf(container, new MountedFiles(spec, container, configMaps)).stream())
         .findFirst();
   }
 
@@ -164,15 +162,12 @@ public record PodTemplate(JsonNode spec, ConfigMaps configMaps) {
    */
   public List<Container> withServerImage() {
     return server().map(MongodSpec::container).stream()
-        .flatMap(
-            server ->
-                Stream.concat(
-                    Stream.of(server),
-                    allContainers().stream()
-                        .filter(
-                            it ->
-                                it.image().equals(server.image())
-                                    || (it.isBackup() && it.hasCommand()))))
+        .flatMap(server ->
+            Stream.concat(
+                Stream.of(server),
+                allContainers().stream()
+                    .filter(it ->
+                        it.image().equals(server.image()) || (it.isBackup() && it.hasCommand()))))
         .distinct()
         .toList();
   }

@@ -32,14 +32,13 @@ public record SecretEntry(String secret, String key) {
     MountedFiles files = new MountedFiles(pod, container, ConfigMaps.NONE);
     return files
         .mount(path)
-        .flatMap(
-            mount -> {
-              String volume = Json.text(mount, "name");
-              String file = MountedFiles.relative(mount, path);
-              return Json.has(files.volume(volume), "emptyDir")
-                  ? copied(pod, volume, file)
-                  : in(files.volume(volume), file);
-            });
+        .flatMap(mount -> {
+          String volume = Json.text(mount, "name");
+          String file = MountedFiles.relative(mount, path);
+          return Json.has(files.volume(volume), "emptyDir")
+              ? copied(pod, volume, file)
+              : in(files.volume(volume), file);
+        });
   }
 
   /** The entry with a sidecar's password. */
@@ -61,11 +60,8 @@ public record SecretEntry(String secret, String key) {
   /** Whether an init container copies this entry as it is, with {@code cp} or {@code install}. */
   public boolean isCopied(JsonNode pod) {
     return PodTemplate.ofSpec(pod).initContainers().stream()
-        .flatMap(
-            init ->
-                COPY.matcher(text(init))
-                    .results()
-                    .flatMap(copy -> read(pod, init, copy.group(), key)))
+        .flatMap(init ->
+            COPY.matcher(text(init)).results().flatMap(copy -> read(pod, init, copy.group(), key)))
         .anyMatch(this::equals);
   }
 
@@ -127,15 +123,12 @@ public record SecretEntry(String secret, String key) {
     MountedFiles files = new MountedFiles(pod, init, ConfigMaps.NONE);
     return Stream.of(text.split(BETWEEN_WORDS, -1))
         .map(word -> word.replaceFirst("/\\*?$", ""))
-        .flatMap(
-            word ->
-                files.mount(word).stream()
-                    .flatMap(
-                        mount -> {
-                          String file = MountedFiles.relative(mount, word);
-                          return in(
-                              files.volume(Json.text(mount, "name")), file.isEmpty() ? name : file)
-                              .stream();
-                        }));
+        .flatMap(word ->
+            files.mount(word).stream()
+                .flatMap(mount -> {
+                  String file = MountedFiles.relative(mount, word);
+                  return in(files.volume(Json.text(mount, "name")), file.isEmpty() ? name : file)
+                      .stream();
+                }));
   }
 }

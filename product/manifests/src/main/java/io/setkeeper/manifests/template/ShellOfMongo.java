@@ -49,14 +49,11 @@ public final class ShellOfMongo {
   /** The probes and hooks of a container that run a command. */
   public static Stream<Call> calls(Container container) {
     return PLACES.stream()
-        .map(
-            place ->
-                new Call(
-                    place.getLast(),
-                    Fields.texts(
-                        Json.at(container.tree(), place.toArray(String[]::new)),
-                        "exec",
-                        "command")))
+        .map(place ->
+            new Call(
+                place.getLast(),
+                Fields.texts(
+                    Json.at(container.tree(), place.toArray(String[]::new)), "exec", "command")))
         .filter(call -> !call.command().isEmpty());
   }
 

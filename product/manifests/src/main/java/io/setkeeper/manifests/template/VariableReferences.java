@@ -21,12 +21,11 @@ public final class VariableReferences {
   public static String expand(String text, Map<String, String> variables) {
     return REFERENCE
         .matcher(text)
-        .replaceAll(
-            found ->
-                Matcher.quoteReplacement(
-                    found.group().equals("$$")
-                        ? "$"
-                        : variables.getOrDefault(found.group(1), found.group())));
+        .replaceAll(found ->
+            Matcher.quoteReplacement(
+                found.group().equals("$$")
+                    ? "$"
+                    : variables.getOrDefault(found.group(1), found.group())));
   }
 
   /** Does the same in several texts. */

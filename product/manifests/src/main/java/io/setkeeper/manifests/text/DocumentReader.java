@@ -60,11 +60,10 @@ final class DocumentReader {
       case Mapping mapping ->
           mapping
               .entries()
-              .forEach(
-                  entry -> {
-                    scalars(entry.key(), found);
-                    scalars(entry.value(), found);
-                  });
+              .forEach(entry -> {
+                scalars(entry.key(), found);
+                scalars(entry.value(), found);
+              });
       case Alias alias -> {}
     }
   }

@@ -74,10 +74,9 @@ record Draft(String text, Form form, SourceNode root, JsonNode tree) {
               : "this way of writing it is not supported");
     }
     Comments.lost(text, root, draft.text, draft.root)
-        .ifPresent(
-            comment -> {
-              throw new SyntaxException(place, "a comment would be lost: " + comment);
-            });
+        .ifPresent(comment -> {
+          throw new SyntaxException(place, "a comment would be lost: " + comment);
+        });
     return draft;
   }
 

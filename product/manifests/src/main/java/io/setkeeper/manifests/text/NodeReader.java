@@ -191,11 +191,10 @@ final class NodeReader {
       start
           .getAnchor()
           .map(Anchor::getValue)
-          .ifPresent(
-              name -> {
-                open.remove(name);
-                nodes.put(name, node);
-              });
+          .ifPresent(name -> {
+            open.remove(name);
+            nodes.put(name, node);
+          });
       return node;
     }
 

@@ -36,11 +36,10 @@ public final class ParsedFile {
       FileParts file = new FileParts(text);
       List<Remark> remarks =
           file.repeated().stream()
-              .map(
-                  key ->
-                      new Remark(
-                          lines.number(key.offset()),
-                          "'%s' appears twice, and the last value is used".formatted(key.key())))
+              .map(key ->
+                  new Remark(
+                      lines.number(key.offset()),
+                      "'%s' appears twice, and the last value is used".formatted(key.key())))
               .toList();
       return new ParsedFile(name, file.parts(), remarks);
     } catch (SyntaxException e) {

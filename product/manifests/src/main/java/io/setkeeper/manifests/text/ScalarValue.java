@@ -85,9 +85,8 @@ final class ScalarValue {
     return RADIX.entrySet().stream()
         .filter(radix -> matcher.start(radix.getKey()) >= 0)
         .findFirst()
-        .flatMap(
-            radix ->
-                number(matcher.group("sign") + matcher.group(radix.getKey()), radix.getValue()));
+        .flatMap(radix ->
+            number(matcher.group("sign") + matcher.group(radix.getKey()), radix.getValue()));
   }
 
   private static Optional<JsonNode> number(String digits, int radix) {

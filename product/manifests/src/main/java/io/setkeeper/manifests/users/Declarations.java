@@ -152,13 +152,12 @@ public final class Declarations {
     String text = inherited.isEmpty() ? required("privileges") : data.text("privileges").orElse("");
     Set<Privilege> privileges =
         PrivilegeText.read(text)
-            .orElseThrow(
-                () ->
-                    data.fault(
-                        "privileges",
-                        "is not a list of privileges",
-                        "Write it as [{resource: {db: %s, collection: orders}, actions: [find]}]"
-                            .formatted(role.database())));
+            .orElseThrow(() ->
+                data.fault(
+                    "privileges",
+                    "is not a list of privileges",
+                    "Write it as [{resource: {db: %s, collection: orders}, actions: [find]}]"
+                        .formatted(role.database())));
     boolean isLocal =
         Stream.concat(
                 inherited.stream().map(Principal::database),
@@ -238,12 +237,11 @@ public final class Declarations {
             ? "username, password, database and roles"
             : "role, database and privileges";
     return data.text(key)
-        .orElseThrow(
-            () ->
-                data.fault(
-                    key,
-                    "is missing",
-                    "Give the Secret of a %s the keys %s".formatted(kind.word(), keys)));
+        .orElseThrow(() ->
+            data.fault(
+                key,
+                "is missing",
+                "Give the Secret of a %s the keys %s".formatted(kind.word(), keys)));
   }
 
   /** The privileges of a role, as MongoDB's manual writes them: in JSON, or in YAML. */

@@ -33,11 +33,10 @@ public final class KeyText {
     }
     try {
       return Fields.optional(secret, "stringData", key)
-          .or(
-              () ->
-                  Fields.optional(secret, "data", key)
-                      .map(text -> Base64.getDecoder().decode(text.replaceAll("\\s", "")))
-                      .map(bytes -> new String(bytes, StandardCharsets.UTF_8)));
+          .or(() ->
+              Fields.optional(secret, "data", key)
+                  .map(text -> Base64.getDecoder().decode(text.replaceAll("\\s", "")))
+                  .map(bytes -> new String(bytes, StandardCharsets.UTF_8)));
     } catch (IllegalArgumentException notBase64) {
       return Optional.empty();
     }

@@ -62,12 +62,11 @@ public final class SecretData {
    */
   public Optional<String> text(String key) {
     return bytes(key)
-        .map(
-            bytes ->
-                Encoding.of(bytes)
-                    .filter(it -> Encoding.remark(bytes, it).isEmpty())
-                    .orElseThrow(() -> fault(key, "is not Unicode text", "Save it as UTF-8"))
-                    .decode(bytes));
+        .map(bytes ->
+            Encoding.of(bytes)
+                .filter(it -> Encoding.remark(bytes, it).isEmpty())
+                .orElseThrow(() -> fault(key, "is not Unicode text", "Save it as UTF-8"))
+                .decode(bytes));
   }
 
   UnusableManifest fault(String key, String problem, String remedy) {

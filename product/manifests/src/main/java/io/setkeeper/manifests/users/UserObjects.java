@@ -88,10 +88,9 @@ public record UserObjects(String namespace, String statefulSet) {
     List<ObjectNode> matching =
         rules.stream()
             .filter(rule -> has(rule, "apiGroups", "") && has(rule, "resources", "secrets"))
-            .filter(
-                rule ->
-                    rule.path("resourceNames").isEmpty()
-                        || Fields.texts(rule, "resourceNames").contains(secret))
+            .filter(rule ->
+                rule.path("resourceNames").isEmpty()
+                    || Fields.texts(rule, "resourceNames").contains(secret))
             .toList();
     return verbs.stream()
         .allMatch(verb -> matching.stream().anyMatch(rule -> has(rule, "verbs", verb)));

@@ -62,10 +62,8 @@ public record VersionTable(
     boolean affects(PatchVersion version) {
       return fixes.stream()
           .filter(fix -> fix.series().equals(version.series()))
-          .anyMatch(
-              fix ->
-                  fix.patch().isEmpty()
-                      || (version.patch().isPresent() && version.compareTo(fix) < 0));
+          .anyMatch(fix ->
+              fix.patch().isEmpty() || (version.patch().isPresent() && version.compareTo(fix) < 0));
     }
   }
 

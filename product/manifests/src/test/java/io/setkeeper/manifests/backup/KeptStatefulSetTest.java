@@ -75,12 +75,13 @@ class KeptStatefulSetTest {
 
   /** The words are divided by {@code ~}. */
   private static JsonNode keptCommand(String words) {
-    return kept(template -> {
-          ObjectNode container = (ObjectNode) template.at("/spec/containers/0");
-          List<String> all = List.of(words.split("~", -1));
-          container.putArray("command").add(all.getFirst());
-          all.stream().skip(1).forEach(container.putArray("args")::add);
-        })
+    return kept(
+            template -> {
+              ObjectNode container = (ObjectNode) template.at("/spec/containers/0");
+              List<String> all = List.of(words.split("~", -1));
+              container.putArray("command").add(all.getFirst());
+              all.stream().skip(1).forEach(container.putArray("args")::add);
+            })
         .at("/spec/containers/0");
   }
 
@@ -140,21 +141,21 @@ class KeptStatefulSetTest {
   @Test
   void aProbeAHookOrAnAnnotationWithAPasswordIsLeftOut() {
     JsonNode template =
-        kept(
-            it -> {
-              Json.with(it, "metadata", "annotations")
-                  .put("team", "db")
-                  .put("checks", "{\"password\": \"sesame\"}");
-              ((ObjectNode) it.at("/spec/containers/0"))
-                  .setAll(
-                      Json.parse(
-                          """
-                  {"livenessProbe": {"exec": {"command": ["mongosh", "-p", "sesame"]}},
-                   "startupProbe": {"httpGet": {"httpHeaders": [{"name": "Authorization", "value": "Basic sesame"}]}},
-                   "readinessProbe": {"tcpSocket": {"port": 27017}},
-                   "lifecycle": {"preStop": {"httpGet": {"path": "prestop"}},
-                     "postStart": {"exec": {"command": ["sh", "-c", "mongo mongodb://ann:sesame@localhost"]}}}}"""));
-            });
+        kept(it -> {
+          Json.with(it, "metadata", "annotations")
+              .put("team", "db")
+              .put("checks", "{\"password\": \"sesame\"}");
+          ((ObjectNode) it.at("/spec/containers/0"))
+              .setAll(
+                  Json.parse(
+                      """
+                      {"livenessProbe": {"exec": {"command": ["mongosh", "-p", "sesame"]}},
+                       "startupProbe": {"httpGet": {"httpHeaders": [{"name": "Authorization", "value": "Basic sesame"}]}},
+                       "readinessProbe": {"tcpSocket": {"port": 27017}},
+                       "lifecycle": {"preStop": {"httpGet": {"path": "prestop"}},
+                         "postStart": {"exec": {"command": ["sh", "-c", "mongo mongodb://ann:sesame@localhost"]}}}}\
+                      """));
+        });
 
     assertThat(template.toString())
         .doesNotContain("sesame")

@@ -40,13 +40,15 @@ class SnapshotObjectsTest {
           {"name": "data", "persistentVolumeClaim": {"claimName": "data-mongo-2"}},
           {"name": "logs", "persistentVolumeClaim": {"claimName": "logs-mongo-2"}},
           {"name": "identity", "projected": {}}, {"name": "program", "emptyDir": {}},
-          {"name": "work", "ephemeral": {}}, {"name": "token", "projected": {}}]}}""";
+          {"name": "work", "ephemeral": {}}, {"name": "token", "projected": {}}]}}\
+      """;
   private static final ObjectNode SOURCE =
       Json.parse(
           """
           {"metadata": {"annotations": {"volume.beta.kubernetes.io/storage-class": "fast"}},
            "spec": {"accessModes": ["ReadWriteOnce"], "volumeName": "pv-1"},
-           "status": {"capacity": {"storage": "100Gi"}}}""");
+           "status": {"capacity": {"storage": "100Gi"}}}\
+          """);
 
   private final SnapshotObjects objects = new SnapshotObjects(Json.parse(MEMBER), "first");
   private final ObjectNode pod = objects.pod(List.of("snapshot", "x"));

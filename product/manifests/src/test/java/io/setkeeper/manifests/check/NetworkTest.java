@@ -77,9 +77,8 @@ class NetworkTest {
   private static List<String> check(String text) {
     Bundle bundle = new Bundle(List.of(ParsedFile.of("db.yaml", text)), "default");
     return Checks.run(Scope.ofFiles(bundle, Optional.empty())).stream()
-        .map(
-            it ->
-                "%s %s %s. %s".formatted(it.severity(), it.code().label(), it.cause(), it.remedy()))
+        .map(it ->
+            "%s %s %s. %s".formatted(it.severity(), it.code().label(), it.cause(), it.remedy()))
         .toList();
   }
 

@@ -35,7 +35,8 @@ class ContainerVariablesTest {
             """
             {'envFrom': [{'configMapRef': {'name': 'a'}}, {'secretRef': {'name': 'b'}},
                          {'prefix': 'OLD_', 'configMapRef': {'name': 'a'}}],
-             'env': [{'name': 'USER', 'value': '$(USER)@$(HOST)'}]}""");
+             'env': [{'name': 'USER', 'value': '$(USER)@$(HOST)'}]}\
+            """);
 
     assertThat(variables.values(Map.of(), _ -> Optional.empty()))
         .containsEntry("HOST", "second")
@@ -53,7 +54,8 @@ class ContainerVariablesTest {
             {'envFrom': [{'secretRef': {'name': 'gone'}}],
              'env': [{'name': 'A', 'valueFrom': {'secretKeyRef': {'name': 'gone', 'key': 'k'}}},
                      {'name': 'B', 'valueFrom': {'secretKeyRef': {'name': 'b', 'key': 'k'}}},
-                     {'name': 'C', 'valueFrom': {'fieldRef': {}}}]}""");
+                     {'name': 'C', 'valueFrom': {'fieldRef': {}}}]}\
+            """);
 
     assertThat(variables.values(Map.of(), it -> Optional.of(it.getClass().getSimpleName())))
         .isEqualTo(Map.of("A", "NoSource", "B", "NoKey", "C", "OfNode"));

@@ -28,7 +28,8 @@ class DeclaredFileOptionsTest {
                 "args": ["--config=/etc/mongo/mongod.conf", "%s"],
                 "env": [{"name": "KIND", "valueFrom": {"secretKeyRef": {"name": "a", "key": "b"}}}],
                 "volumeMounts": [{"name": "config", "mountPath": "/etc/mongo"}]}],
-              "volumes": [{"name": "config", "configMap": {"name": "config"}}]}}}}"""
+              "volumes": [{"name": "config", "configMap": {"name": "config"}}]}}}}\
+            """
                 .formatted(argument));
     ObjectNode map = Json.object();
     Json.with(map, "data").put("mongod.conf", CONFIG);

@@ -123,10 +123,9 @@ class DeployManifestsTest {
           .findParents("storageClassName")
           .forEach(o -> ((ObjectNode) o).remove("storageClassName"));
       JsonNode containers = object.at("/spec/template/spec/containers");
-      containers.forEach(
-          c ->
-              ((ObjectNode) c)
-                  .put("name", c.path("name").asString().replace("mongo-sidecar", "setkeeper")));
+      containers.forEach(c ->
+          ((ObjectNode) c)
+              .put("name", c.path("name").asString().replace("mongo-sidecar", "setkeeper")));
       sort(object.at("/spec/template/spec/containers/1/env"));
       sort(object.path("rules"));
       objects.put(

@@ -87,11 +87,10 @@ class MongodLivenessTest {
     assertThat(pod.backup()).isPresent();
     assertThat(
             pod.allContainers().stream()
-                .flatMap(
-                    container ->
-                        container.mounts().stream()
-                            .filter(it -> it.path("name").asString().equals(RestartVolume.NAME))
-                            .map(it -> container.isSidecar() + " " + it.has("readOnly"))))
+                .flatMap(container ->
+                    container.mounts().stream()
+                        .filter(it -> it.path("name").asString().equals(RestartVolume.NAME))
+                        .map(it -> container.isSidecar() + " " + it.has("readOnly"))))
         .as("is the sidecar, is read-only")
         .containsExactlyInAnyOrder("false true", "true false");
   }

@@ -40,14 +40,13 @@ enum Writing {
   private static String block(JsonNode node, String indent, AtomicInteger comments) {
     if (node.isObject() && !node.isEmpty()) {
       return node.properties().stream()
-          .map(
-              e ->
-                  above(indent, comments)
-                      + indent
-                      + "\""
-                      + e.getKey()
-                      + "\":"
-                      + value(e.getValue(), indent, comments))
+          .map(e ->
+              above(indent, comments)
+                  + indent
+                  + "\""
+                  + e.getKey()
+                  + "\":"
+                  + value(e.getValue(), indent, comments))
           .collect(Collectors.joining());
     }
     return node.valueStream()

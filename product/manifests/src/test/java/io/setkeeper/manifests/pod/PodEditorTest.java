@@ -15,18 +15,18 @@ class PodEditorTest {
       ParsedFile.of(
           "",
           """
-      spec:
-        template:
           spec:
-            imagePullSecrets: [{name: registry}]
-            containers:
-            - name: a
-              envFrom: [{configMapRef: {name: tuning, optional: true}}]
-            - name: b
-              env:
-              # Keep this.
-              - {name: OLD, value: x}
-      """);
+            template:
+              spec:
+                imagePullSecrets: [{name: registry}]
+                containers:
+                - name: a
+                  envFrom: [{configMapRef: {name: tuning, optional: true}}]
+                - name: b
+                  env:
+                  # Keep this.
+                  - {name: OLD, value: x}
+          """);
   private final ObjectText object = file.objects().getFirst();
   private final PodEditor editor = PodEditor.ofCopy(object.tree());
 
@@ -43,9 +43,9 @@ class PodEditorTest {
         .isEqualTo(
             Json.parse(
                 """
-        {"spec": {"containers": [{"name": "b", "env": [
-          {"$patch": "replace"}, {"name": "NEW", "value": "z"}, {"name": "OLD", "value": "x"}]}]}}
-        """));
+                {"spec": {"containers": [{"name": "b", "env": [
+                  {"$patch": "replace"}, {"name": "NEW", "value": "z"}, {"name": "OLD", "value": "x"}]}]}}
+                """));
   }
 
   @Test

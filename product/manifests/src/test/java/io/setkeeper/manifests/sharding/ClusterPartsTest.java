@@ -24,54 +24,54 @@ import tools.jackson.databind.JsonNode;
 class ClusterPartsTest {
   private static final String MODEL =
       """
-  apiVersion: apps/v1
-  kind: StatefulSet
-  metadata:
-    name: mongo
-    uid: "7"
-    annotations: {setkeeper.io/users: app, setkeeper.io/drain: "true", meta.helm.sh/release-name: a}
-  spec:
-    serviceName: mongo
-    selector: {matchLabels: {role: mongo}}
-    template:
-      metadata: {labels: {role: mongo, tier: db, sidecar.istio.io/inject: "false"}}
+      apiVersion: apps/v1
+      kind: StatefulSet
+      metadata:
+        name: mongo
+        uid: "7"
+        annotations: {setkeeper.io/users: app, setkeeper.io/drain: "true", meta.helm.sh/release-name: a}
       spec:
-        serviceAccountName: with-cloud-login
-        affinity:
-          podAntiAffinity:
-            requiredDuringSchedulingIgnoredDuringExecution:
-            - labelSelector: {matchExpressions: [{key: role, operator: In, values: [mongo]}]}
-        initContainers:
-        - {name: restore, image: "mongo:8.0", env: [{name: SETKEEPER_BACKUP_OF, value: old/mongo}]}
-        containers:
-        - name: mongo
-          image: mongo:8.0
-          command: COMMAND
-          resources: {limits: {memory: 64Gi}}
-          volumeMounts:
-          - {name: data, mountPath: /data/db}
-          - {name: conf, mountPath: /conf}
-          - {name: keys, mountPath: /keys}
-        - name: sidecar
-          image: setkeeper/keeper:1
-          env:
-          - {name: KUBERNETES_POD_LABELS, value: role=mongo}
-          - {name: KUBERNETES_CLUSTER_DOMAIN, value: k8s.test}
-        - {name: backup, image: "mongo:8.0", env: [{name: SETKEEPER_BACKUP_OF, value: db/mongo}]}
-        volumes:
-        - {name: conf, configMap: {name: conf}}
-        - {name: keys, secret: {secretName: keys}}
-    volumeClaimTemplates:
-    - metadata: {name: data}
-      spec: {dataSource: {name: last-night}, resources: {requests: {storage: 2Ti}}}
-  """;
+        serviceName: mongo
+        selector: {matchLabels: {role: mongo}}
+        template:
+          metadata: {labels: {role: mongo, tier: db, sidecar.istio.io/inject: "false"}}
+          spec:
+            serviceAccountName: with-cloud-login
+            affinity:
+              podAntiAffinity:
+                requiredDuringSchedulingIgnoredDuringExecution:
+                - labelSelector: {matchExpressions: [{key: role, operator: In, values: [mongo]}]}
+            initContainers:
+            - {name: restore, image: "mongo:8.0", env: [{name: SETKEEPER_BACKUP_OF, value: old/mongo}]}
+            containers:
+            - name: mongo
+              image: mongo:8.0
+              command: COMMAND
+              resources: {limits: {memory: 64Gi}}
+              volumeMounts:
+              - {name: data, mountPath: /data/db}
+              - {name: conf, mountPath: /conf}
+              - {name: keys, mountPath: /keys}
+            - name: sidecar
+              image: setkeeper/keeper:1
+              env:
+              - {name: KUBERNETES_POD_LABELS, value: role=mongo}
+              - {name: KUBERNETES_CLUSTER_DOMAIN, value: k8s.test}
+            - {name: backup, image: "mongo:8.0", env: [{name: SETKEEPER_BACKUP_OF, value: db/mongo}]}
+            volumes:
+            - {name: conf, configMap: {name: conf}}
+            - {name: keys, secret: {secretName: keys}}
+        volumeClaimTemplates:
+        - metadata: {name: data}
+          spec: {dataSource: {name: last-night}, resources: {requests: {storage: 2Ti}}}
+      """;
   private static final String CONFIG_FILE =
       """
-  replication: {replSetName: rs0}
-  sharding: {clusterRole: shardsvr}
-  security: {keyFile: /keys/key, authorization: enabled}
-  net: {port: 27020, tls: {mode: requireTLS, allowConnectionsWithoutCertificates: true}}
-  """;
+      replication: {replSetName: rs0}
+      sharding: {clusterRole: shardsvr}
+      security: {keyFile: /keys/key, authorization: enabled}
+      net: {port: 27020, tls: {mode: requireTLS, allowConnectionsWithoutCertificates: true}}
+      """;
   private static final ConfigMaps MAPS =
       _ -> Optional.of(Json.object().set("data", Json.object().put("mongod.conf", CONFIG_FILE)));
   private static final String PLAIN = "[mongod, --replSet, rs0, --wiredTigerCacheSizeGB=30]";

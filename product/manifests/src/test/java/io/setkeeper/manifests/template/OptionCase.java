@@ -101,17 +101,13 @@ record OptionCase(List<String> words, String file) {
     Stream<String> single =
         SETTINGS.stream()
             .filter(it -> !it[0].equals("-") && !name(it).matches(LEFT_OUT))
-            .flatMap(
-                row ->
-                    values(name(row), row[2], row[3]).stream()
-                        .filter(it -> !it.equals("syslog"))
-                        .map(it -> it.startsWith("{") ? "'" + it + "'" : it)
-                        .flatMap(
-                            it ->
-                                row[2].equals("list")
-                                    ? Stream.of(it, "[" + it + "]")
-                                    : Stream.of(it))
-                        .map(it -> yaml(row[0].replace("*", "query"), it)));
+            .flatMap(row ->
+                values(name(row), row[2], row[3]).stream()
+                    .filter(it -> !it.equals("syslog"))
+                    .map(it -> it.startsWith("{") ? "'" + it + "'" : it)
+                    .flatMap(
+                        it -> row[2].equals("list") ? Stream.of(it, "[" + it + "]") : Stream.of(it))
+                    .map(it -> yaml(row[0].replace("*", "query"), it)));
     Stream<String> forms =
         Stream.of(
             "",

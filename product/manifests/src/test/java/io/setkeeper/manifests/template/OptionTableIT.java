@@ -77,16 +77,14 @@ class OptionTableIT {
 
     assertThat(listed).hasSizeGreaterThan(30);
     assertThat(listed)
-        .allSatisfy(
-            it ->
-                assertThat(OptionTable.find(it.group(1)))
-                    .as(it.group())
-                    .get()
-                    .matches(row -> isOffered(row, server, version))
-                    .matches(
-                        row ->
-                            row.value() == ValueKind.OPTIONAL
-                                || (row.value() == ValueKind.NONE) == (it.group(2) == null)));
+        .allSatisfy(it ->
+            assertThat(OptionTable.find(it.group(1)))
+                .as(it.group())
+                .get()
+                .matches(row -> isOffered(row, server, version))
+                .matches(row ->
+                    row.value() == ValueKind.OPTIONAL
+                        || (row.value() == ValueKind.NONE) == (it.group(2) == null)));
   }
 
   @ParameterizedTest
@@ -97,17 +95,15 @@ class OptionTableIT {
 
     assertThat(OptionTable.options())
         .filteredOn(row -> !UNDECIDED.matcher(row.flag()).matches())
-        .allSatisfy(
-            row -> {
-              String answer = said(server, row.flag() + "=x");
-              boolean isOffered = isOffered(row, server, version);
-              assertThat(answer.contains("unrecognised option")).as(answer).isEqualTo(!isOffered);
-              COMPLAINTS.forEach(
-                  (kind, complaint) ->
-                      assertThat(Pattern.compile(complaint).matcher(answer).find())
-                          .as(answer)
-                          .isEqualTo(isOffered && kind == row.value()));
-            });
+        .allSatisfy(row -> {
+          String answer = said(server, row.flag() + "=x");
+          boolean isOffered = isOffered(row, server, version);
+          assertThat(answer.contains("unrecognised option")).as(answer).isEqualTo(!isOffered);
+          COMPLAINTS.forEach((kind, complaint) ->
+              assertThat(Pattern.compile(complaint).matcher(answer).find())
+                  .as(answer)
+                  .isEqualTo(isOffered && kind == row.value()));
+        });
   }
 
   /** {@code --tlsOnNormalPorts} is left out: mongod refuses it with a mode only in some starts. */
@@ -130,11 +126,9 @@ class OptionTableIT {
             Named.of("options", OptionCase.options().toList()),
             Named.of("entries", OptionCase.entries().toList()),
             Named.of("combinations", OptionCase.combinations().toList()))
-        .flatMap(
-            it ->
-                Stream.of(
-                    Arguments.of(Need.MONGOD, "8.0", it),
-                    Arguments.of(Need.FORMER_MONGOD, "7.0", it)));
+        .flatMap(it ->
+            Stream.of(
+                Arguments.of(Need.MONGOD, "8.0", it), Arguments.of(Need.FORMER_MONGOD, "7.0", it)));
   }
 
   /** Only the run with 8.0 has a former mongod, and {@code check} is certain only of these two. */
@@ -164,13 +158,12 @@ class OptionTableIT {
         .filteredOn(
             row -> !row[0].matches("tcmalloc(Aggressive|MaxTotal).*|wiredTigerEngineRuntimeConfig"))
         .filteredOn(row -> ONLY.matcher(version + " " + row[0]).find())
-        .allSatisfy(
-            row -> {
-              String answer =
-                  trial.withoutData(OptionCase.ofWords("--setParameter=" + row[0] + "=x")).all();
-              String kind = row.length > 2 && !row[2].equals(version) ? "unknown" : row[1];
-              assertThat(kindOfParameter(answer)).as(row[0]).isEqualTo(kind);
-            });
+        .allSatisfy(row -> {
+          String answer =
+              trial.withoutData(OptionCase.ofWords("--setParameter=" + row[0] + "=x")).all();
+          String kind = row.length > 2 && !row[2].equals(version) ? "unknown" : row[1];
+          assertThat(kindOfParameter(answer)).as(row[0]).isEqualTo(kind);
+        });
   }
 
   /** The kind of a parameter, by what mongod says of the value {@code x}. */

@@ -117,13 +117,9 @@ final class OptionTrial {
     String text = one.file().isEmpty() ? set : Runs.withConfigFile(set, one.file());
     Bundle files = new Bundle(List.of(ParsedFile.of("set.yaml", text)), "default");
     return Checks.run(Scope.ofFiles(files, Optional.empty())).stream()
-        .filter(
-            it ->
-                it.is(
-                        CheckCode.INVALID_OPTION,
-                        CheckCode.REMOVED_OPTION,
-                        CheckCode.UNRECOGNIZED_OPTION)
-                    || (it.isError() && it.is(CheckCode.KEY_FILE)))
+        .filter(it ->
+            it.is(CheckCode.INVALID_OPTION, CheckCode.REMOVED_OPTION, CheckCode.UNRECOGNIZED_OPTION)
+                || (it.isError() && it.is(CheckCode.KEY_FILE)))
         .map(Diagnostic::cause)
         .findFirst();
   }

@@ -124,9 +124,8 @@ class PodTemplateTest {
             """
                 .formatted(path, volume));
     Map<String, JsonNode> maps = Map.of("db-conf", yaml("data: {}"));
-    maps.forEach(
-        (name, map) ->
-            ((tools.jackson.databind.node.ObjectNode) map.path("data")).put("mongod.conf", config));
+    maps.forEach((name, map) ->
+        ((tools.jackson.databind.node.ObjectNode) map.path("data")).put("mongod.conf", config));
     return new PodTemplate(pod, name -> Optional.ofNullable(maps.get(name))).member().orElseThrow();
   }
 

@@ -41,13 +41,12 @@ class VersionTableTest {
     assertThat(TABLE.series())
         .filteredOn(it -> it.isSupported(TABLE.date()))
         .isNotEmpty()
-        .allSatisfy(
-            it -> {
-              PatchVersion recommended = it.recommended().orElseThrow();
-              assertThat(recommended.series()).isEqualTo(it.name());
-              assertThat(recommended).isGreaterThanOrEqualTo(it.oldestSafe().orElseThrow());
-              assertThat(TABLE.advisories(recommended, TABLE.date())).isEmpty();
-            });
+        .allSatisfy(it -> {
+          PatchVersion recommended = it.recommended().orElseThrow();
+          assertThat(recommended.series()).isEqualTo(it.name());
+          assertThat(recommended).isGreaterThanOrEqualTo(it.oldestSafe().orElseThrow());
+          assertThat(TABLE.advisories(recommended, TABLE.date())).isEmpty();
+        });
   }
 
   @Test

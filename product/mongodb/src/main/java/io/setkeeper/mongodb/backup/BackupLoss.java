@@ -75,11 +75,9 @@ public record BackupLoss(Instant noticed, List<String> what, List<Window> times,
   private static String words(List<Window> all) {
     return all.stream()
             .skip(Math.max(0, all.size() - MOST_NAMED))
-            .map(
-                it ->
-                    "from %s to %s"
-                        .formatted(
-                            Instant.ofEpochSecond(it.from()), Instant.ofEpochSecond(it.to())))
+            .map(it ->
+                "from %s to %s"
+                    .formatted(Instant.ofEpochSecond(it.from()), Instant.ofEpochSecond(it.to())))
             .collect(Collectors.joining(", "))
         + (all.size() > MOST_NAMED ? ", and in earlier periods" : "");
   }

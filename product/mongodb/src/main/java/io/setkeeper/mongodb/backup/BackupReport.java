@@ -191,12 +191,11 @@ public record BackupReport(
               readWindows(json, "windows"),
               json.containsKey("copied") ? Optional.of(time(json, "copied")) : Optional.empty(),
               part(json, "proof")
-                  .map(
-                      p ->
-                          new RestoreTestResult(
-                              time(p, "ended"),
-                              Duration.ofSeconds(number(p, "seconds")),
-                              p.getString("fault").getValue())),
+                  .map(p ->
+                      new RestoreTestResult(
+                          time(p, "ended"),
+                          Duration.ofSeconds(number(p, "seconds")),
+                          p.getString("fault").getValue())),
               reason(json, "trouble"),
               parts(json, "earlier")
                   .map(set -> new EarlierSet(set.getString("id").getValue(), readWindow(set)))
@@ -260,13 +259,12 @@ public record BackupReport(
   public String json() {
     BsonDocument json = new BsonDocument("at", seconds(at)).append("windows", array(windows));
     copied.ifPresent(time -> json.append("copied", seconds(time)));
-    restoreTest.ifPresent(
-        p ->
-            json.append(
-                "proof",
-                new BsonDocument("ended", seconds(p.ended()))
-                    .append("seconds", new BsonInt64(p.took().toSeconds()))
-                    .append("fault", new BsonString(p.fault()))));
+    restoreTest.ifPresent(p ->
+        json.append(
+            "proof",
+            new BsonDocument("ended", seconds(p.ended()))
+                .append("seconds", new BsonInt64(p.took().toSeconds()))
+                .append("fault", new BsonString(p.fault()))));
     if (isRestoreTestDisabled) {
       json.append("proofDisabled", BsonBoolean.TRUE);
     }

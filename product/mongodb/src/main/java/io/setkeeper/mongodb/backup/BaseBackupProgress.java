@@ -76,14 +76,13 @@ public record BaseBackupProgress(
     return new BaseBackupProgress(
         json.getString("step", new BsonString("")).getValue(),
         BackupReport.part(json, "lock")
-            .map(
-                it ->
-                    new Lock(
-                        it.getString("pod").getValue(),
-                        BackupReport.time(it, "from"),
-                        BackupReport.time(it, "to"),
-                        it.getBoolean("held").getValue(),
-                        it.getString("builds").getValue())),
+            .map(it ->
+                new Lock(
+                    it.getString("pod").getValue(),
+                    BackupReport.time(it, "from"),
+                    BackupReport.time(it, "to"),
+                    it.getBoolean("held").getValue(),
+                    it.getString("builds").getValue())),
         BackupReport.part(json, "failure")
             .map(it -> new Failure(BackupReport.time(it, "order"), BackupReport.reason(it, "why"))),
         Optional.ofNullable(json.get("pauseMillis"))
@@ -91,36 +90,32 @@ public record BaseBackupProgress(
         json.getNumber("neededWorkGi", new BsonInt64(0)).longValue(),
         json.getString("fallback", new BsonString("")).getValue(),
         BackupReport.part(json, "awaited")
-            .map(
-                it ->
-                    new AwaitedTest(
-                        BackupReport.time(it, "tested"), it.getString("state").getValue())));
+            .map(it ->
+                new AwaitedTest(
+                    BackupReport.time(it, "tested"), it.getString("state").getValue())));
   }
 
   BsonDocument document() {
     BsonDocument json = new BsonDocument("step", new BsonString(step));
-    lock.ifPresent(
-        it ->
-            json.append(
-                "lock",
-                new BsonDocument("pod", new BsonString(it.pod()))
-                    .append("from", new BsonInt64(it.from().getEpochSecond()))
-                    .append("to", new BsonInt64(it.to().getEpochSecond()))
-                    .append("held", BsonBoolean.valueOf(it.held()))
-                    .append("builds", new BsonString(it.builds()))));
-    failure.ifPresent(
-        it ->
-            json.append(
-                "failure",
-                new BsonDocument("order", new BsonInt64(it.order().getEpochSecond()))
-                    .append("why", new BsonString(it.why()))));
+    lock.ifPresent(it ->
+        json.append(
+            "lock",
+            new BsonDocument("pod", new BsonString(it.pod()))
+                .append("from", new BsonInt64(it.from().getEpochSecond()))
+                .append("to", new BsonInt64(it.to().getEpochSecond()))
+                .append("held", BsonBoolean.valueOf(it.held()))
+                .append("builds", new BsonString(it.builds()))));
+    failure.ifPresent(it ->
+        json.append(
+            "failure",
+            new BsonDocument("order", new BsonInt64(it.order().getEpochSecond()))
+                .append("why", new BsonString(it.why()))));
     pause.ifPresent(it -> json.append("pauseMillis", new BsonInt64(it.toMillis())));
-    awaited.ifPresent(
-        it ->
-            json.append(
-                "awaited",
-                new BsonDocument("tested", new BsonInt64(it.tested().getEpochSecond()))
-                    .append("state", new BsonString(it.state()))));
+    awaited.ifPresent(it ->
+        json.append(
+            "awaited",
+            new BsonDocument("tested", new BsonInt64(it.tested().getEpochSecond()))
+                .append("state", new BsonString(it.state()))));
     if (!fallback.isEmpty()) {
       json.append("fallback", new BsonString(fallback));
     }

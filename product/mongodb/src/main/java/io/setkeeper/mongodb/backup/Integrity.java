@@ -119,11 +119,10 @@ public record Integrity(List<Long> verified, List<Integer> damagedParts, Optiona
         json.getArray("verified").stream().map(it -> it.asNumber().longValue()).toList(),
         json.getArray("damagedParts").stream().map(it -> it.asNumber().intValue()).toList(),
         BackupReport.part(json, "damage")
-            .map(
-                it ->
-                    new Damage(
-                        it.getString("cause").getValue(),
-                        Optional.ofNullable(it.get("affected")).map(Integrity::readAffected))));
+            .map(it ->
+                new Damage(
+                    it.getString("cause").getValue(),
+                    Optional.ofNullable(it.get("affected")).map(Integrity::readAffected))));
   }
 
   private static List<Affected> readAffected(BsonValue all) {

@@ -64,18 +64,16 @@ public final class ClientFactory {
             .retryReads(false)
             .retryWrites(false)
             .inetAddressResolver(host -> List.of(addressOf(target)))
-            .applyToClusterSettings(
-                cluster ->
-                    cluster
-                        .mode(ClusterConnectionMode.SINGLE)
-                        .hosts(List.of(new ServerAddress(target.name(), target.address().port())))
-                        .serverSelectionTimeout(timeouts.answer().toMillis(), MILLISECONDS))
+            .applyToClusterSettings(cluster ->
+                cluster
+                    .mode(ClusterConnectionMode.SINGLE)
+                    .hosts(List.of(new ServerAddress(target.name(), target.address().port())))
+                    .serverSelectionTimeout(timeouts.answer().toMillis(), MILLISECONDS))
             .applyToServerSettings(server -> server.addServerListener(listener))
-            .applyToSocketSettings(
-                socket ->
-                    socket
-                        .connectTimeout(timeouts.open().toMillis(), MILLISECONDS)
-                        .readTimeout(Timeouts.READ.toMillis(), MILLISECONDS))
+            .applyToSocketSettings(socket ->
+                socket
+                    .connectTimeout(timeouts.open().toMillis(), MILLISECONDS)
+                    .readTimeout(Timeouts.READ.toMillis(), MILLISECONDS))
             .applyToConnectionPoolSettings(pool -> pool.maxSize(2).minSize(0));
     tls.ifPresent(t -> settings.applyToSslSettings(ssl -> apply(t, ssl)));
     return settings;

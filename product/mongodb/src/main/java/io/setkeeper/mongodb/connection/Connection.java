@@ -143,13 +143,12 @@ public final class Connection implements Commands, AutoCloseable {
   @Override
   public void forEachCollection(String database, BsonDocument filter, Consumer<String> action) {
     try (MongoCursor<RawBsonDocument> entries =
-        run(
-            to ->
-                to.getDatabase(database)
-                    .listCollections(RawBsonDocument.class)
-                    .filter(filter)
-                    .batchSize(100)
-                    .cursor())) {
+        run(to ->
+            to.getDatabase(database)
+                .listCollections(RawBsonDocument.class)
+                .filter(filter)
+                .batchSize(100)
+                .cursor())) {
       entries.forEachRemaining(it -> action.accept(Queries.text(it, "name")));
     }
   }
@@ -160,27 +159,25 @@ public final class Connection implements Commands, AutoCloseable {
     if (limit.compareTo(Timeouts.READ) < 0) {
       return run(to -> to.getDatabase(database).runCommand(command, BsonDocument.class));
     }
-    return run(
-        to -> {
-          try {
-            return runWithin(limit, to.getDatabase(database), command, BsonDocument.class);
-          } catch (MongoOperationTimeoutException e) {
-            // The command may have taken effect, so the mongod must not count as unreached.
-            throw new MongoSocketReadTimeoutException(
-                "no answer in time", new ServerAddress(address().host(), address().port()), e);
-          }
-        });
+    return run(to -> {
+      try {
+        return runWithin(limit, to.getDatabase(database), command, BsonDocument.class);
+      } catch (MongoOperationTimeoutException e) {
+        // The command may have taken effect, so the mongod must not count as unreached.
+        throw new MongoSocketReadTimeoutException(
+            "no answer in time", new ServerAddress(address().host(), address().port()), e);
+      }
+    });
   }
 
   /** A time-out of zero is none, also for finding the server. So a short command comes first. */
   @Override
   public BsonDocument await(BsonDocument command) {
     ask("ping");
-    return run(
-        to ->
-            to.getDatabase("admin")
-                .withTimeout(0, TimeUnit.MILLISECONDS)
-                .runCommand(command, BsonDocument.class));
+    return run(to ->
+        to.getDatabase("admin")
+            .withTimeout(0, TimeUnit.MILLISECONDS)
+            .runCommand(command, BsonDocument.class));
   }
 
   @Override

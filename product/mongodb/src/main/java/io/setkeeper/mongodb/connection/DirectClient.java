@@ -77,12 +77,11 @@ public final class DirectClient {
             .applicationName(name)
             .retryReads(false)
             .retryWrites(false)
-            .applyToClusterSettings(
-                cluster ->
-                    cluster
-                        .mode(ClusterConnectionMode.SINGLE)
-                        .hosts(List.of(new ServerAddress(mongod.host(), mongod.port())))
-                        .serverSelectionTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS))
+            .applyToClusterSettings(cluster ->
+                cluster
+                    .mode(ClusterConnectionMode.SINGLE)
+                    .hosts(List.of(new ServerAddress(mongod.host(), mongod.port())))
+                    .serverSelectionTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS))
             .applyToServerSettings(s -> s.minHeartbeatFrequency(50, TimeUnit.MILLISECONDS));
     Optional<Credentials> key =
         access.keyFile().map(file -> KeyFile.readCredentials(file).getFirst());

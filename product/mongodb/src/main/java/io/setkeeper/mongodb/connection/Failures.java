@@ -214,14 +214,13 @@ public final class Failures {
     }
     return e instanceof Unreached unreached
         ? closed(unreached)
-            .map(
-                closed ->
-                    unreached.overTls()
-                        ? tlsFails(closed)
-                        : new Description(
-                            AccessFailure.HANDSHAKE,
-                            "it closes connections without an answer",
-                            "if it requires TLS, set MONGO_SSL_ENABLED to true"))
+            .map(closed ->
+                unreached.overTls()
+                    ? tlsFails(closed)
+                    : new Description(
+                        AccessFailure.HANDSHAKE,
+                        "it closes connections without an answer",
+                        "if it requires TLS, set MONGO_SSL_ENABLED to true"))
         : Optional.empty();
   }
 

@@ -57,10 +57,9 @@ final class RejectedCredentials {
 
   /** The last answer, as long as it is too early for another attempt. */
   synchronized Optional<MongoSecurityException> standing() {
-    return last.filter(
-            refusal ->
-                nanos.getAsLong() - refusal.at() < refusal.pause().toNanos()
-                    && refusal.key().equals(key()))
+    return last.filter(refusal ->
+            nanos.getAsLong() - refusal.at() < refusal.pause().toNanos()
+                && refusal.key().equals(key()))
         .map(Refusal::answer);
   }
 

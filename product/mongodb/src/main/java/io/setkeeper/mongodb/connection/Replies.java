@@ -116,15 +116,14 @@ public final class Replies {
   /** The state in which replSetGetStatus shows each member. */
   public static List<PeerView> peers(BsonDocument status) {
     return documents(status, "members")
-        .map(
-            m ->
-                new PeerView(
-                    memberId(m),
-                    MemberState.of(m.getString("stateStr").getValue()),
-                    integer(m, "health", 0) == 1,
-                    document(m, "optime").map(Replies::opTime).orElse(OpTime.NONE),
-                    silence(status, m),
-                    since(status, m, "lastHeartbeatRecv")))
+        .map(m ->
+            new PeerView(
+                memberId(m),
+                MemberState.of(m.getString("stateStr").getValue()),
+                integer(m, "health", 0) == 1,
+                document(m, "optime").map(Replies::opTime).orElse(OpTime.NONE),
+                silence(status, m),
+                since(status, m, "lastHeartbeatRecv")))
         .toList();
   }
 
@@ -169,13 +168,9 @@ public final class Replies {
   private static Map<String, String> tags(BsonDocument member) {
     Map<String, String> tags = new HashMap<>();
     document(member, "tags")
-        .ifPresent(
-            t ->
-                t.forEach(
-                    (key, value) ->
-                        tags.put(
-                            key,
-                            value.isString() ? value.asString().getValue() : value.toString())));
+        .ifPresent(t ->
+            t.forEach((key, value) ->
+                tags.put(key, value.isString() ? value.asString().getValue() : value.toString())));
     return tags;
   }
 

@@ -38,16 +38,14 @@ public final class ReplyCache {
 
   private static Optional<Versions> versions(BsonDocument status, BsonDocument hello) {
     return Replies.document(hello, "topologyVersion")
-        .flatMap(
-            topology ->
-                Replies.self(status)
-                    .filter(self -> self.containsKey("configVersion"))
-                    .map(
-                        self ->
-                            new Versions(
-                                topology,
-                                Replies.integer(self, "configTerm", -1),
-                                Replies.integer(self, "configVersion", -1))));
+        .flatMap(topology ->
+            Replies.self(status)
+                .filter(self -> self.containsKey("configVersion"))
+                .map(self ->
+                    new Versions(
+                        topology,
+                        Replies.integer(self, "configTerm", -1),
+                        Replies.integer(self, "configVersion", -1))));
   }
 
   private record Cached(Commands mongod, Map<Request, BsonDocument> replies) implements Commands {

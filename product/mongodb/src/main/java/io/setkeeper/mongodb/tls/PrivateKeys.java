@@ -79,9 +79,8 @@ final class PrivateKeys {
   private static byte[] decrypt(String file, byte[] der, Optional<String> password) {
     char[] secret =
         password
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(file + " is encrypted, and no password is given"))
+            .orElseThrow(() ->
+                new IllegalArgumentException(file + " is encrypted, and no password is given"))
             .toCharArray();
     try {
       EncryptedPrivateKeyInfo info = new EncryptedPrivateKeyInfo(der);

@@ -17,11 +17,8 @@ public record TlsFiles(CertificateText certificate, CertificateText ca) {
   public Optional<String> fault(List<String> hosts, Instant now) {
     return MemberCertificate.faults(certificate, ca, hosts, now).stream()
         .findFirst()
-        .or(
-            () ->
-                Optional.of(validUntil())
-                    .filter(now::isAfter)
-                    .map(end -> "the CA expired on " + end));
+        .or(() ->
+            Optional.of(validUntil()).filter(now::isAfter).map(end -> "the CA expired on " + end));
   }
 
   /**

@@ -156,12 +156,9 @@ public record ProgressProbe(Commands mongod, BooleanSupplier isLockedByBackup) {
     long checkpoint =
         Replies.document(engine, "checkpoint")
             .map(it -> integer(it, "progress state", 0))
-            .orElseGet(
-                () ->
-                    integer(
-                        section(engine, "transaction"),
-                        "transaction checkpoint currently running",
-                        0));
+            .orElseGet(() ->
+                integer(
+                    section(engine, "transaction"), "transaction checkpoint currently running", 0));
     return Optional.of(
         new Io(
             syncs,

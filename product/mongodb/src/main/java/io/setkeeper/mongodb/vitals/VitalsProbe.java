@@ -66,13 +66,12 @@ public record VitalsProbe(Commands mongod) {
     double retentionHours =
         section(status, "oplogTruncation").getNumber("oplogMinRetentionHours", OFF).doubleValue();
     return oplogSizes()
-        .map(
-            sizes ->
-                new OplogWindow(
-                    Duration.ofSeconds(Math.max(0, last.getTime() - first.getTime())),
-                    integer(sizes, "size", 0),
-                    integer(sizes, "maxSize", 0),
-                    Duration.ofSeconds(Math.round(retentionHours * 3600))))
+        .map(sizes ->
+            new OplogWindow(
+                Duration.ofSeconds(Math.max(0, last.getTime() - first.getTime())),
+                integer(sizes, "size", 0),
+                integer(sizes, "maxSize", 0),
+                Duration.ofSeconds(Math.round(retentionHours * 3600))))
         .filter(window -> window.maxBytes() > 0);
   }
 
@@ -134,11 +133,10 @@ public record VitalsProbe(Commands mongod) {
             _ -> ask("admin", new BsonDocument("replSetGetStatus", ON).append("initialSync", ON)))
         .map(status -> section(status, "initialSyncStatus"))
         .filter(sync -> sync.containsKey("approxTotalDataSize"))
-        .map(
-            sync ->
-                new SyncProgress(
-                    integer(sync, "approxTotalBytesCopied", 0),
-                    integer(sync, "approxTotalDataSize", 0)));
+        .map(sync ->
+            new SyncProgress(
+                integer(sync, "approxTotalBytesCopied", 0),
+                integer(sync, "approxTotalDataSize", 0)));
   }
 
   static BsonDocument serverStatus() {

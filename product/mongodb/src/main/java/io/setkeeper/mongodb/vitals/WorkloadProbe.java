@@ -73,14 +73,15 @@ public record WorkloadProbe(Commands server) {
         CurrentOperations.read(
             server,
             """
-        [{$currentOp: {allUsers: true, idleSessions: true}},
-         {$match: {client: {$exists: true}, ns: {$not: {$regex: "^local[.]"}},
-                   "command.maxAwaitTimeMS": {$exists: false},
-                   "cursor.tailable": {$ne: true}, appName: {$not: {$regex: "^setkeeper"}},
-                   "clientMetadata.driver.name": {$not: {$regex: "^(NetworkInterfaceTL|MongoDB Internal)"}}}},
-         {$sort: {"transaction.timeOpenMicros": -1, microsecs_running: -1}}, {$limit: 200},
-         {$project: {lockStats: 0, clientMetadata: 0, queues: 0,
-                     "command.documents": 0, "command.updates.u": 0}}]"""));
+            [{$currentOp: {allUsers: true, idleSessions: true}},
+             {$match: {client: {$exists: true}, ns: {$not: {$regex: "^local[.]"}},
+                       "command.maxAwaitTimeMS": {$exists: false},
+                       "cursor.tailable": {$ne: true}, appName: {$not: {$regex: "^setkeeper"}},
+                       "clientMetadata.driver.name": {$not: {$regex: "^(NetworkInterfaceTL|MongoDB Internal)"}}}},
+             {$sort: {"transaction.timeOpenMicros": -1, microsecs_running: -1}}, {$limit: 200},
+             {$project: {lockStats: 0, clientMetadata: 0, queues: 0,
+                         "command.documents": 0, "command.updates.u": 0}}]\
+            """));
   }
 
   /** The number of connections of the three applications that have the most, by {@code _id}. */
@@ -89,8 +90,9 @@ public record WorkloadProbe(Commands server) {
         CurrentOperations.read(
             server,
             """
-        [{$currentOp: {allUsers: true, idleConnections: true, idleSessions: false, localOps: true}},
-         {$match: {client: {$exists: true}}}, {$sortByCount: "$appName"}, {$limit: 3}]"""));
+            [{$currentOp: {allUsers: true, idleConnections: true, idleSessions: false, localOps: true}},
+             {$match: {client: {$exists: true}}}, {$sortByCount: "$appName"}, {$limit: 3}]\
+            """));
   }
 
   /** The names of the databases. */
@@ -121,7 +123,8 @@ public record WorkloadProbe(Commands server) {
     String pipeline =
         """
         [{$collStats: {storageStats: {}}}, {$replaceWith: "$storageStats"},
-         {$project: {wiredTiger: 0, indexDetails: 0}}]""";
+         {$project: {wiredTiger: 0, indexDetails: 0}}]\
+        """;
     return new Queries(server)
         .aggregate(database, collection, pipeline).stream()
             .findFirst()
@@ -139,7 +142,8 @@ public record WorkloadProbe(Commands server) {
     String pipeline =
         """
         [{$listCatalog: {}}, {$unwind: "$md.indexes"}, {$replaceWith: "$md.indexes"},
-         {$project: {name: "$spec.name", multikey: 1, multikeyPaths: 1}}]""";
+         {$project: {name: "$spec.name", multikey: 1, multikeyPaths: 1}}]\
+        """;
     return json(new Queries(server).aggregate(database, collection, pipeline));
   }
 

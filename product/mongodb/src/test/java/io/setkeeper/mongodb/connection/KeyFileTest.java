@@ -176,10 +176,9 @@ class KeyFileTest {
       // Retries as the sidecar does, because a busy machine may not answer in time.
       await()
           .atMost(1, MINUTES)
-          .untilAsserted(
-              () ->
-                  assertThat(connections.ensureUser(address).toString())
-                      .contains("has users", "MONGODB_USERNAME"));
+          .untilAsserted(() ->
+              assertThat(connections.ensureUser(address).toString())
+                  .contains("has users", "MONGODB_USERNAME"));
     }
   }
 

@@ -68,13 +68,12 @@ class RepliesTest {
   void everyRecordedStatusHasTheSilenceOfEachMember(Recordings.Line line) {
     int self = Replies.selfId(line.reply()).orElseThrow();
     assertThat(Replies.peers(line.reply()))
-        .allSatisfy(
-            peer -> {
-              assertThat(peer.silence()).isGreaterThanOrEqualTo(Duration.ZERO);
-              if (peer.id() == self) {
-                assertThat(peer.silence()).isZero();
-              }
-            });
+        .allSatisfy(peer -> {
+          assertThat(peer.silence()).isGreaterThanOrEqualTo(Duration.ZERO);
+          if (peer.id() == self) {
+            assertThat(peer.silence()).isZero();
+          }
+        });
   }
 
   @Test

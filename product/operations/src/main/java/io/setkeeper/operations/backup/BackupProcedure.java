@@ -87,12 +87,11 @@ public final class BackupProcedure implements Procedure<List<JsonNode>> {
     return Plan.withoutSteps(List.of())
         .after(
             sets(pods).stream()
-                .map(
-                    it ->
-                        (report(it, pods).isRestoreTestDisabled()
-                                ? BackupReason.REQUEST_UNTESTED
-                                : BackupReason.REQUEST)
-                            .with(it.name()))
+                .map(it ->
+                    (report(it, pods).isRestoreTestDisabled()
+                            ? BackupReason.REQUEST_UNTESTED
+                            : BackupReason.REQUEST)
+                        .with(it.name()))
                 .toList());
   }
 
@@ -128,10 +127,9 @@ public final class BackupProcedure implements Procedure<List<JsonNode>> {
     hasStartedTest = true;
     kube.find(open.getFirst().set.ref())
         .flatMap(it -> LiveRestoreTest.of(kube, it))
-        .map(
-            it ->
-                (it.start() ? BackupReason.TEST_STARTED : BackupReason.TEST_SCHEDULED)
-                    .with(it.cronJob().name()))
+        .map(it ->
+            (it.start() ? BackupReason.TEST_STARTED : BackupReason.TEST_SCHEDULED)
+                .with(it.cronJob().name()))
         .ifPresent(log::add);
   }
 

@@ -212,13 +212,12 @@ public record RepositoryChange(
     return Stream.of(ChangeType.values())
         .filter(it -> fields.size() == 6 && fields.getFirst().contains(it.name()))
         .findFirst()
-        .map(
-            it ->
-                new RepositoryChange(
-                    it,
-                    String.join("", fields.get(1)),
-                    new BackupSecrets(fields.get(2), fields.get(3)),
-                    new BackupSecrets(fields.get(4), fields.get(5))));
+        .map(it ->
+            new RepositoryChange(
+                it,
+                String.join("", fields.get(1)),
+                new BackupSecrets(fields.get(2), fields.get(3)),
+                new BackupSecrets(fields.get(4), fields.get(5))));
   }
 
   static Optional<RepositoryChange> recordedOn(ObservedSet set) {
@@ -228,23 +227,21 @@ public record RepositoryChange(
   /** The unfinished change that a replica set, or a cluster's config servers, have recorded. */
   public static Optional<OperationProgress> inProgress(ObservedSet set) {
     return recordedOn(set)
-        .map(
-            it -> {
-              StepReason what =
-                  (it.type.isRotation() ? RepositoryReason.ROTATION : RepositoryReason.CHANGE)
-                      .with();
-              List<String> words = List.of(it.command().split(" ", -1));
-              OperationProgress progress =
-                  OperationProgress.of(
-                          OperationKind.REPOSITORY_CHANGE,
-                          what,
-                          List.of(RepositoryReason.USE_SECRET.with(it.secret)),
-                          0,
-                          set.isRollingOut())
-                      .continuedBy(
-                          String.join(" ", words.subList(0, 2)),
-                          words.stream().skip(2).toArray(String[]::new));
-              return set.view().cluster().map(progress::inCluster).orElse(progress);
-            });
+        .map(it -> {
+          StepReason what =
+              (it.type.isRotation() ? RepositoryReason.ROTATION : RepositoryReason.CHANGE).with();
+          List<String> words = List.of(it.command().split(" ", -1));
+          OperationProgress progress =
+              OperationProgress.of(
+                      OperationKind.REPOSITORY_CHANGE,
+                      what,
+                      List.of(RepositoryReason.USE_SECRET.with(it.secret)),
+                      0,
+                      set.isRollingOut())
+                  .continuedBy(
+                      String.join(" ", words.subList(0, 2)),
+                      words.stream().skip(2).toArray(String[]::new));
+          return set.view().cluster().map(progress::inCluster).orElse(progress);
+        });
   }
 }

@@ -59,12 +59,11 @@ record RepositoryChecks(JsonNode statefulSet, ContainerVariables.Sources sources
     }
     StringBuilder reads = new StringBuilder();
     StringBuilder assignments = new StringBuilder();
-    printers.forEach(
-        (key, printer) -> {
-          String variable = key.toLowerCase(Locale.ROOT);
-          reads.append("%s=$(%s) && ".formatted(variable, printer));
-          assignments.append("%s=\"${%s:?}\" ".formatted(key, variable));
-        });
+    printers.forEach((key, printer) -> {
+      String variable = key.toLowerCase(Locale.ROOT);
+      reads.append("%s=$(%s) && ".formatted(variable, printer));
+      assignments.append("%s=\"${%s:?}\" ".formatted(key, variable));
+    });
     return reads.append(assignments).toString();
   }
 
@@ -83,10 +82,9 @@ record RepositoryChecks(JsonNode statefulSet, ContainerVariables.Sources sources
     names.forEach(this::require);
     return (isSecond ? variables(secrets).second() : Optional.of(variables(secrets)))
         .flatMap(RepositoryVariables::password)
-        .filter(
-            _ ->
-                !Container.of(secrets.container(statefulSet))
-                    .hasVariable((isSecond ? RepositoryVariables.SECOND : "") + PASSWORD))
+        .filter(_ ->
+            !Container.of(secrets.container(statefulSet))
+                .hasVariable((isSecond ? RepositoryVariables.SECOND : "") + PASSWORD))
         .orElseThrow(() -> new BlockedException(RepositoryReason.NOT_IN_SECRET.with()));
   }
 
@@ -125,9 +123,8 @@ record RepositoryChecks(JsonNode statefulSet, ContainerVariables.Sources sources
         copying
             .second()
             .filter(it -> it.all().keySet().stream().anyMatch(name -> name.startsWith(PASSWORD)))
-            .orElseThrow(
-                () ->
-                    new BlockedException(RepositoryReason.NOT_A_REPOSITORY.with(change.secret())));
+            .orElseThrow(() ->
+                new BlockedException(RepositoryReason.NOT_A_REPOSITORY.with(change.secret())));
     if (second.address().equals(copying.address())) {
       throw new BlockedException(RepositoryReason.SAME_REPOSITORY.with(change.secret()));
     }

@@ -88,15 +88,14 @@ public final class RepositoryProcedure implements SetProcedure {
 
   /** The operation, which saves a new password in the directory of the manifests. */
   public static Operation of(OperationTarget target, Request request, Optional<Path> files) {
-    return new Operation(
-        () -> {
-          target.admit(
-              OperationKind.REPOSITORY_CHANGE,
-              request.type().isRotation()
-                  ? "rotate backup-password"
-                  : "backup " + request.type().name().toLowerCase(Locale.ROOT));
-          return new RepositoryProcedure(target, request, files);
-        });
+    return new Operation(() -> {
+      target.admit(
+          OperationKind.REPOSITORY_CHANGE,
+          request.type().isRotation()
+              ? "rotate backup-password"
+              : "backup " + request.type().name().toLowerCase(Locale.ROOT));
+      return new RepositoryProcedure(target, request, files);
+    });
   }
 
   @Override
@@ -132,11 +131,9 @@ public final class RepositoryProcedure implements SetProcedure {
     String secret =
         request
             .secret()
-            .orElseGet(
-                () ->
-                    "%s-backup-%s-password"
-                        .formatted(
-                            target.deployment().name(), TIME.format(target.clock().instant())));
+            .orElseGet(() ->
+                "%s-backup-%s-password"
+                    .formatted(target.deployment().name(), TIME.format(target.clock().instant())));
     RepositoryChange change =
         switch (request.type()) {
           case COPY -> RepositoryChange.copy(from, secret);
@@ -375,11 +372,10 @@ public final class RepositoryProcedure implements SetProcedure {
     try {
       return new BackupPods(target.kube(), client.set(sets.getFirst()))
           .ask(line, LogProtocol::receive)
-          .<StepResult>map(
-              why ->
-                  why.contains(LogProtocol.REFUSED)
-                      ? StepResult.Blocked.refused(RepositoryReason.REQUEST_REFUSED.with())
-                      : new StepResult.Waiting(RepositoryReason.NO_ANSWER.with(why)))
+          .<StepResult>map(why ->
+              why.contains(LogProtocol.REFUSED)
+                  ? StepResult.Blocked.refused(RepositoryReason.REQUEST_REFUSED.with())
+                  : new StepResult.Waiting(RepositoryReason.NO_ANSWER.with(why)))
           .orElseGet(() -> new StepResult.Applied(success.with()));
     } catch (BackupFailure e) {
       String why = String.valueOf(e.getMessage());
@@ -406,18 +402,16 @@ public final class RepositoryProcedure implements SetProcedure {
   private StepResult catchUp() {
     return sets.stream()
         .filter(it -> BackupSecrets.of(it.statefulSet()).equals(change().whileCopying()))
-        .flatMap(
-            set ->
-                checks(set)
-                    .lag(change(), SetBackups.report(set.podObjects().stream()), request.force())
-                    .map(it -> it.map(set::about))
-                    .stream())
+        .flatMap(set ->
+            checks(set)
+                .lag(change(), SetBackups.report(set.podObjects().stream()), request.force())
+                .map(it -> it.map(set::about))
+                .stream())
         .findFirst()
-        .orElseGet(
-            () ->
-                new StepResult.Applied(
-                    (request.force() ? RepositoryReason.NOT_AWAITED : RepositoryReason.CAUGHT_UP)
-                        .with()));
+        .orElseGet(() ->
+            new StepResult.Applied(
+                (request.force() ? RepositoryReason.NOT_AWAITED : RepositoryReason.CAUGHT_UP)
+                    .with()));
   }
 
   private List<StepReason> summary() {

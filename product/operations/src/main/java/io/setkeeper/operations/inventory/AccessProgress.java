@@ -33,12 +33,11 @@ final class AccessProgress {
   private static Optional<OperationProgress> tls(TemplateChange change) {
     return change
         .present(MongodSpec::tlsMode)
-        .flatMap(
-            mode ->
-                change
-                    .former(MongodSpec::tlsMode)
-                    .map(former -> tls(former, mode))
-                    .or(() -> tlsAtRest(mode, change.set().view())));
+        .flatMap(mode ->
+            change
+                .former(MongodSpec::tlsMode)
+                .map(former -> tls(former, mode))
+                .or(() -> tlsAtRest(mode, change.set().view())));
   }
 
   private static Optional<OperationProgress> tlsAtRest(TlsMode mode, StatefulSetObject set) {

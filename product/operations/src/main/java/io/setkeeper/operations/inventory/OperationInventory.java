@@ -112,11 +112,10 @@ public final class OperationInventory {
     return cluster.parts(ClusterRole.CONFIG).stream()
         .limit(1)
         .map(config -> new ClusterChange(cluster, config, pods))
-        .flatMap(
-            change ->
-                Stream.concat(
-                    ClusterUpgradeProgress.of(change, versions).stream(),
-                    ClusterRotationProgress.of(change).stream()))
+        .flatMap(change ->
+            Stream.concat(
+                ClusterUpgradeProgress.of(change, versions).stream(),
+                ClusterRotationProgress.of(change).stream()))
         .map(it -> it.inCluster(cluster.name()))
         .toList();
   }
@@ -190,11 +189,10 @@ public final class OperationInventory {
     return state
         .rollOut()
         .filter(_ -> change.isRollingOut())
-        .map(
-            it ->
-                it.halted()
-                    .map(RollOutReason.POD_FAILS::with)
-                    .orElseGet(() -> RollOutReason.PODS_REPLACED.with(it.replaced(), it.pods())))
+        .map(it ->
+            it.halted()
+                .map(RollOutReason.POD_FAILS::with)
+                .orElseGet(() -> RollOutReason.PODS_REPLACED.with(it.replaced(), it.pods())))
         .or(() -> state.obstacle().map(RollOutReason.SET_NOT_HEALTHY::with));
   }
 }

@@ -145,10 +145,9 @@ record MaintainedSet(
     int first = set.view().firstOrdinal();
     return IntStream.range(first, first + set.pods())
         .mapToObj(this::replica)
-        .filter(
-            it ->
-                !(set.snapshot().mongod(it.pod()) instanceof Mongod.InSet in
-                    && in.state() == MemberState.ARBITER))
+        .filter(it ->
+            !(set.snapshot().mongod(it.pod()) instanceof Mongod.InSet in
+                && in.state() == MemberState.ARBITER))
         .toList();
   }
 
@@ -180,10 +179,8 @@ record MaintainedSet(
     }
     // A member in initial sync has no users yet, so only the others may know its state.
     if (set.status().members().stream()
-        .anyMatch(
-            it ->
-                it.pod().equals(Optional.of(pod))
-                    && it.state().equals(MemberState.STARTUP2.name()))) {
+        .anyMatch(it ->
+            it.pod().equals(Optional.of(pod)) && it.state().equals(MemberState.STARTUP2.name()))) {
       return Health.RECOVERING;
     }
     return set.status().isDiskFull(pod) ? Health.DISK_FULL : Health.SILENT;

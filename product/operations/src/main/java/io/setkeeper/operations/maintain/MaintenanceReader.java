@@ -75,14 +75,13 @@ final class MaintenanceReader implements AutoCloseable {
   List<Served> members(ObservedSet set) {
     SetClient client = Objects.requireNonNull(clients.get(set.name()));
     return set.podObjects().stream()
-        .map(
-            object ->
-                new Served(
-                    object,
-                    set.snapshot().pods().stream()
-                        .filter(it -> it.uid().equals(Json.uid(object)))
-                        .findFirst()
-                        .flatMap(pod -> client.observer().send(pod, Mongods::servedCertificate))))
+        .map(object ->
+            new Served(
+                object,
+                set.snapshot().pods().stream()
+                    .filter(it -> it.uid().equals(Json.uid(object)))
+                    .findFirst()
+                    .flatMap(pod -> client.observer().send(pod, Mongods::servedCertificate))))
         .toList();
   }
 

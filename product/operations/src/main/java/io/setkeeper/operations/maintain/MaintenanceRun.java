@@ -137,12 +137,11 @@ public final class MaintenanceRun implements AutoCloseable {
       }
     }
     // Placeholders could keep a restarting member from its node.
-    spreads.forEach(
-        (set, operation) -> {
-          if (!spreading.contains(set)) {
-            abort(set, operation);
-          }
-        });
+    spreads.forEach((set, operation) -> {
+      if (!spreading.contains(set)) {
+        abort(set, operation);
+      }
+    });
     return delays.stream().min(Comparator.naturalOrder());
   }
 

@@ -48,16 +48,14 @@ record ObservedDeployment(
     List<Server> outdated =
         servers.stream()
             .filter(it -> caUntil.isPresent() && !Json.terminating(it.pod()) && !isPaused(it.pod()))
-            .flatMap(
-                it ->
-                    it
-                        .certificate()
-                        .filter(
-                            served ->
-                                served.subject().equals(view.subject())
-                                    && served.until().isBefore(view.until()))
-                        .map(served -> new Server(Json.name(it.pod()), served.until()))
-                        .stream())
+            .flatMap(it ->
+                it
+                    .certificate()
+                    .filter(served ->
+                        served.subject().equals(view.subject())
+                            && served.until().isBefore(view.until()))
+                    .map(served -> new Server(Json.name(it.pod()), served.until()))
+                    .stream())
             .toList();
     return new Certificate(
         Json.name(first),

@@ -34,24 +34,21 @@ record RunRecorder(Kube kube, String namespace, InstantSource clock) {
   void action(String statefulSet, Events.Type type, String what, String message) {
     event(statefulSet, type, what, message);
     kube.find(ref(statefulSet))
-        .ifPresent(
-            object -> {
-              HistoryStore store =
-                  new HistoryStore(
-                      kube.client(), SetScopes.of(new StatefulSetObject(object)), clock);
-              String id = message + clock.instant();
-              HistoryStore.Change change =
-                  (stored, now) ->
-                      Optional.of(
-                          stored.with(
-                              List.of(
-                                  Mark.of(now, Mark.Kind.OPERATION, "", what, message)
-                                      .warning(type == Events.Type.WARNING)
-                                      .named(id))));
-              // A sidecar may write at the same moment. The mark's name prevents a duplicate.
-              var _ =
-                  IntStream.range(0, 3).anyMatch(_ -> store.update(change) instanceof Outcome.Done);
-            });
+        .ifPresent(object -> {
+          HistoryStore store =
+              new HistoryStore(kube.client(), SetScopes.of(new StatefulSetObject(object)), clock);
+          String id = message + clock.instant();
+          HistoryStore.Change change =
+              (stored, now) ->
+                  Optional.of(
+                      stored.with(
+                          List.of(
+                              Mark.of(now, Mark.Kind.OPERATION, "", what, message)
+                                  .warning(type == Events.Type.WARNING)
+                                  .named(id))));
+          // A sidecar may write at the same moment. The mark's name prevents a duplicate.
+          var _ = IntStream.range(0, 3).anyMatch(_ -> store.update(change) instanceof Outcome.Done);
+        });
   }
 
   void event(String statefulSet, Events.Type type, String what, String message) {

@@ -165,18 +165,13 @@ public final class ConnectedClientCheck {
             SourceInstallation.address(set).map(JoinAddress.Workload::namespace).stream())
         .distinct()
         .flatMap(namespace -> kube.listIfAllowed(Kind.POD, namespace).orElse(List.of()).stream())
-        .filter(
-            pod ->
-                !new PodObject(pod).hasEnded()
-                    && !Json.at(pod, "spec", "hostNetwork").asBoolean(false))
-        .forEach(
-            pod ->
-                new PodObject(pod)
-                    .ip()
-                    .ifPresent(
-                        ip ->
-                            pods.put(
-                                ip, "pod %s/%s".formatted(Json.namespace(pod), Json.name(pod)))));
+        .filter(pod ->
+            !new PodObject(pod).hasEnded() && !Json.at(pod, "spec", "hostNetwork").asBoolean(false))
+        .forEach(pod ->
+            new PodObject(pod)
+                .ip()
+                .ifPresent(ip ->
+                    pods.put(ip, "pod %s/%s".formatted(Json.namespace(pod), Json.name(pod)))));
     return pods;
   }
 
@@ -196,12 +191,11 @@ public final class ConnectedClientCheck {
      */
     static List<ConnectedClient> missing(List<ConnectedClient> from, List<ConnectedClient> to) {
       return from.stream()
-          .filter(
-              client -> {
-                Predicate<ConnectedClient> named = it -> it.name().equals(client.name());
-                Predicate<ConnectedClient> same = named.and(it -> it.host().equals(client.host()));
-                return count(from, named) > count(to, named) && count(from, same) > count(to, same);
-              })
+          .filter(client -> {
+            Predicate<ConnectedClient> named = it -> it.name().equals(client.name());
+            Predicate<ConnectedClient> same = named.and(it -> it.host().equals(client.host()));
+            return count(from, named) > count(to, named) && count(from, same) > count(to, same);
+          })
           .toList();
     }
 

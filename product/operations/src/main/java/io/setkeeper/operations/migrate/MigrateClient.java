@@ -101,12 +101,10 @@ public interface MigrateClient extends AutoCloseable {
     @Override
     public Optional<String> rejectedPassword(ObservedSet seen) {
       return seen.snapshot().pods().stream()
-          .flatMap(
-              it ->
-                  seen.snapshot().mongod(it.name()) instanceof Mongod.InSet in
-                          && in.state().readable()
-                      ? Stream.of(Map.entry(it, in.applied()))
-                      : Stream.empty())
+          .flatMap(it ->
+              seen.snapshot().mongod(it.name()) instanceof Mongod.InSet in && in.state().readable()
+                  ? Stream.of(Map.entry(it, in.applied()))
+                  : Stream.empty())
           .max(Map.Entry.comparingByValue())
           .flatMap(it -> client.observer().rejectedPassword(it.getKey()));
     }

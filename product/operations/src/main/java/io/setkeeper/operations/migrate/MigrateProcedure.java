@@ -80,17 +80,16 @@ public final class MigrateProcedure implements SetProcedure {
 
   /** The operation that takes a migration to the request's goal. */
   public static Operation of(OperationTarget target, MigrateRequest request) {
-    return new Operation(
-        () -> {
-          OperationGuard.of(target).admit(OperationKind.MIGRATION, "migrate");
-          return new MigrateProcedure(
-              new MigrateClient.Live(target.openAsUser(target.access())),
-              target.patches(),
-              target.runtime().kubectlOptions(),
-              target.clock(),
-              request,
-              target.runtime().isLocal());
-        });
+    return new Operation(() -> {
+      OperationGuard.of(target).admit(OperationKind.MIGRATION, "migrate");
+      return new MigrateProcedure(
+          new MigrateClient.Live(target.openAsUser(target.access())),
+          target.patches(),
+          target.runtime().kubectlOptions(),
+          target.clock(),
+          request,
+          target.runtime().isLocal());
+    });
   }
 
   @Override
@@ -132,12 +131,11 @@ public final class MigrateProcedure implements SetProcedure {
         sides
             .primary()
             .filter(_ -> !sides.source().isEmpty())
-            .map(
-                it ->
-                    MigrateReason.MEMBERS.with(
-                        sides.names(sides.source()),
-                        sides.names(sides.own()),
-                        MemberNames.of(set.snapshot(), it)))
+            .map(it ->
+                MigrateReason.MEMBERS.with(
+                    sides.names(sides.source()),
+                    sides.names(sides.own()),
+                    MemberNames.of(set.snapshot(), it)))
             .stream()
             .toList(),
         left(set).stream().map(it -> new Plan.Step(describe(it))).toList(),
@@ -249,17 +247,14 @@ public final class MigrateProcedure implements SetProcedure {
               sidecarReport(set);
           case MigrationPlanReason.UNAVAILABLE, MigrationPlanReason.NOT_SYNCED ->
               set.podObjects().stream()
-                  .filter(
-                      pod ->
-                          new PodObject(pod)
-                              .label(Labels.ROLE)
-                              .equalsIgnoreCase(MemberState.STARTUP2.name()))
+                  .filter(pod ->
+                      new PodObject(pod)
+                          .label(Labels.ROLE)
+                          .equalsIgnoreCase(MemberState.STARTUP2.name()))
                   .findFirst()
-                  .map(
-                      pod ->
-                          InitialSync.waitFor(
-                              Json.name(pod),
-                              Duration.between(Meta.created(pod), clock.instant())));
+                  .map(pod ->
+                      InitialSync.waitFor(
+                          Json.name(pod), Duration.between(Meta.created(pod), clock.instant())));
           case MigrationPlanReason.LAGS ->
               RestoreTestCheck.of(set).flatMap(RestoreTestCheck::running);
           default -> Optional.empty();
@@ -271,13 +266,12 @@ public final class MigrateProcedure implements SetProcedure {
     String name = MigrationMembers.activePod(set.snapshot());
     return set.pod(name)
         .filter(pod -> !Meta.annotation(pod, Annotations.DECISION).isEmpty())
-        .map(
-            pod ->
-                new StepResult.Waiting(
-                    MigrateReason.SIDECAR.with(
-                        name,
-                        Meta.annotation(pod, Annotations.DECISION),
-                        Meta.annotation(pod, Annotations.REASON))));
+        .map(pod ->
+            new StepResult.Waiting(
+                MigrateReason.SIDECAR.with(
+                    name,
+                    Meta.annotation(pod, Annotations.DECISION),
+                    Meta.annotation(pod, Annotations.REASON))));
   }
 
   private Optional<StepReason> activeSource(ObservedSet set) {

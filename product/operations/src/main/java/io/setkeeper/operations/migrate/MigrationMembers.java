@@ -44,13 +44,11 @@ record MigrationMembers(
   List<Member> running(List<Member> members) {
     return members.stream()
         .filter(it -> !it.arbiterOnly())
-        .filter(
-            it ->
-                snapshot.mongods().values().stream()
-                    .anyMatch(
-                        mongod ->
-                            mongod instanceof Mongod.InSet in
-                                && in.peer(it.id()).filter(PeerView::healthy).isPresent()))
+        .filter(it ->
+            snapshot.mongods().values().stream()
+                .anyMatch(mongod ->
+                    mongod instanceof Mongod.InSet in
+                        && in.peer(it.id()).filter(PeerView::healthy).isPresent()))
         .toList();
   }
 

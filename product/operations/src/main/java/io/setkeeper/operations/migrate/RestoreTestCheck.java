@@ -49,10 +49,9 @@ record RestoreTestCheck(BackupReport report) {
             ? MigrateReason.NO_RESTORE_TEST.with()
             : MigrateReason.BACKUP_TROUBLE.with(report.trouble());
     return running()
-        .or(
-            () ->
-                fault.map(
-                    it -> StepResult.Blocked.unhealthy(MigrateReason.RESTORE_TEST_FAILED.with(it))))
+        .or(() ->
+            fault.map(
+                it -> StepResult.Blocked.unhealthy(MigrateReason.RESTORE_TEST_FAILED.with(it))))
         .or(() -> Optional.of(new StepResult.Waiting(missing)));
   }
 

@@ -53,13 +53,11 @@ record SourceInstallation(
 
   /** Empty also if the workload is gone, or if the user may not read it. */
   static Optional<SourceInstallation> read(Kube kube, ObservedSet set) {
-    return Kube.ifAllowed(
-            () ->
-                address(set)
-                    .flatMap(
-                        address ->
-                            kube.findAt(address.path())
-                                .map(workload -> read(kube, set, address, workload))))
+    return Kube.ifAllowed(() ->
+            address(set)
+                .flatMap(address ->
+                    kube.findAt(address.path())
+                        .map(workload -> read(kube, set, address, workload))))
         .flatMap(it -> it);
   }
 
@@ -69,10 +67,9 @@ record SourceInstallation(
         kind -> kube.listIfAllowed(kind, address.namespace()).orElse(List.of()).stream();
     List<JsonNode> companions =
         all.apply(Kind.STATEFUL_SET)
-            .filter(
-                it ->
-                    JoinObjects.companionsOf(address.name()).contains(Json.name(it))
-                        && isSameInstallation(it, workload))
+            .filter(it ->
+                JoinObjects.companionsOf(address.name()).contains(Json.name(it))
+                    && isSameInstallation(it, workload))
             .toList();
     return new SourceInstallation(
         address,
@@ -154,10 +151,9 @@ record SourceInstallation(
       steps.add(MigrateReason.SCALE_DOWN.with(workloads, namespace));
       steps.add(
           release
-              .map(
-                  it ->
-                      MigrateReason.UNINSTALL.with(
-                          it, namespace, kubectlOptions.replace(" --context ", " --kube-context ")))
+              .map(it ->
+                  MigrateReason.UNINSTALL.with(
+                      it, namespace, kubectlOptions.replace(" --context ", " --kube-context ")))
               .orElseGet(() -> MigrateReason.DELETE_WORKLOAD.with(workloads, namespace)));
     }
     if (!policies.isEmpty()) {

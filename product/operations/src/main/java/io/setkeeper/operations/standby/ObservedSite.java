@@ -83,17 +83,13 @@ record ObservedSite(
    */
   static List<String> outdatedPods(ObservedSet set) {
     return set.podObjects().stream()
-        .filter(
-            it ->
-                new PodObject(it).isReady()
-                    || !Meta.annotation(it, Annotations.CAPABILITIES).isEmpty())
+        .filter(it ->
+            new PodObject(it).isReady() || !Meta.annotation(it, Annotations.CAPABILITIES).isEmpty())
         .map(PodObject::new)
         .filter(it -> !it.hasCapability(SidecarContract.STANDBY))
         .map(PodObject::name)
-        .filter(
-            it ->
-                set.snapshot().mongod(it) instanceof Mongod.InSet in
-                    && SiteRole.isUsedIn(in.config()))
+        .filter(it ->
+            set.snapshot().mongod(it) instanceof Mongod.InSet in && SiteRole.isUsedIn(in.config()))
         .toList();
   }
 
@@ -128,10 +124,9 @@ record ObservedSite(
             .filter(it -> users.declared().stream().noneMatch(own -> own.principal().equals(it)))
             .toList();
     return users.declared().stream()
-        .filter(
-            it ->
-                it.principal().kind() == Principal.Kind.USER
-                    && undeclared.contains(UserRotation.other(it.principal())))
+        .filter(it ->
+            it.principal().kind() == Principal.Kind.USER
+                && undeclared.contains(UserRotation.other(it.principal())))
         .map(UsersView.Declared::secret)
         .toList();
   }

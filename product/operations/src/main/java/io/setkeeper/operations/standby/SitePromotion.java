@@ -156,10 +156,9 @@ final class SitePromotion implements StandbyProcedure.Change {
             .lastOrder()
             .filter(it -> it.replaces(site.config()))
             .map(StartedRecovery::order)
-            .filter(
-                it ->
-                    site.snapshot().pods().stream()
-                        .anyMatch(pod -> pod.running() && pod.name().equals(it.survivor())))
+            .filter(it ->
+                site.snapshot().pods().stream()
+                    .anyMatch(pod -> pod.running() && pod.name().equals(it.survivor())))
         : Optional.empty();
   }
 
@@ -169,9 +168,8 @@ final class SitePromotion implements StandbyProcedure.Change {
         site.wanted().annotations().recoverFrom().map(RecoveryRequest::survivor).orElse("");
     return site.snapshot().pods().stream()
         .filter(it -> !it.terminating() && site.wanted().wants(it.ordinal()))
-        .flatMap(
-            pod ->
-                site.snapshot().inSet(site.config(), pod).map(it -> new Survivor(pod, it)).stream())
+        .flatMap(pod ->
+            site.snapshot().inSet(site.config(), pod).map(it -> new Survivor(pod, it)).stream())
         .filter(it -> it.mongod().state().readable() && !it.mongod().applied().isNone())
         .max(
             Comparator.comparing((Survivor it) -> it.mongod().applied())
@@ -212,14 +210,13 @@ final class SitePromotion implements StandbyProcedure.Change {
   /** For a pod on a dead node, the sidecar refuses with the command that deletes the pod. */
   private static boolean isLost(ObservedSite site, Member member) {
     return MemberPods.of(site.snapshot(), site.config(), member)
-        .map(
-            pod ->
-                switch (site.snapshot().mongod(pod.name())) {
-                  case Mongod.Unknown _ ->
-                      !pod.running() || pod.placement().unreportedSince().isPresent();
-                  case Mongod.Uninitiated it -> it.empty();
-                  case Mongod.InSet _, Mongod.Removed _ -> false;
-                })
+        .map(pod ->
+            switch (site.snapshot().mongod(pod.name())) {
+              case Mongod.Unknown _ ->
+                  !pod.running() || pod.placement().unreportedSince().isPresent();
+              case Mongod.Uninitiated it -> it.empty();
+              case Mongod.InSet _, Mongod.Removed _ -> false;
+            })
         .orElse(true);
   }
 
@@ -254,10 +251,8 @@ final class SitePromotion implements StandbyProcedure.Change {
         site.wanted()
             .dataOrdinals()
             .mapToObj(site.set()::podName)
-            .filter(
-                it ->
-                    !(site.snapshot().mongod(it) instanceof Mongod.InSet in
-                        && in.state().readable()))
+            .filter(it ->
+                !(site.snapshot().mongod(it) instanceof Mongod.InSet in && in.state().readable()))
             .toList();
     if (!site.hasTakenOver()
         || !(unavailable.isEmpty() ? site.set().status().whole() : hasNoChangeLeft(site))) {
@@ -319,16 +314,14 @@ final class SitePromotion implements StandbyProcedure.Change {
     Mongod.InSet primary = site.newest();
     return site.snapshot()
             .otherMembers(primary)
-            .filter(
-                it ->
-                    it.state().readable()
-                        && it.self().filter(self -> self.delaySecs() == 0).isPresent())
-            .allMatch(
-                it ->
-                    primary
-                        .peer(it.selfId())
-                        .filter(peer -> peer.applied().term() == primary.term())
-                        .isPresent())
+            .filter(it ->
+                it.state().readable()
+                    && it.self().filter(self -> self.delaySecs() == 0).isPresent())
+            .allMatch(it ->
+                primary
+                    .peer(it.selfId())
+                    .filter(peer -> peer.applied().term() == primary.term())
+                    .isPresent())
         && !(nextDecision(site) instanceof Decision.Act);
   }
 }

@@ -160,15 +160,13 @@ final class SiteSwitch implements StandbyProcedure.Change {
   private static Optional<StepReason> unready(ObservedSite site) {
     return new MemberChecks(site.snapshot(), site.wanted())
         .withSource()
-        .map(
-            it ->
-                it.code() == MigrationPlanReason.SOURCE_DOWN
-                    ? new StepReason(StandbyReason.MEMBER_DOWN, it.facts())
-                    : it)
-        .or(
-            () ->
-                Optional.of(StandbyReason.READING_USERS.with())
-                    .filter(_ -> site.snapshot().users() instanceof UsersView.Pending));
+        .map(it ->
+            it.code() == MigrationPlanReason.SOURCE_DOWN
+                ? new StepReason(StandbyReason.MEMBER_DOWN, it.facts())
+                : it)
+        .or(() ->
+            Optional.of(StandbyReason.READING_USERS.with())
+                .filter(_ -> site.snapshot().users() instanceof UsersView.Pending));
   }
 
   private Optional<StepReason> users(ObservedSite site) {
@@ -180,16 +178,12 @@ final class SiteSwitch implements StandbyProcedure.Change {
           Optional.of(site.differingSecrets())
               .filter(it -> !it.isEmpty())
               .map(it -> StandbyReason.USERS_DIFFER.with(it))
-              .or(
-                  () ->
-                      site.rotatingSecrets().stream()
-                          .findFirst()
-                          .map(StandbyReason.USER_ROTATING::with))
-              .or(
-                  () ->
-                      client
-                          .rejectedPassword(site.set())
-                          .map(StandbyReason.PASSWORD_DIFFERS::with));
+              .or(() ->
+                  site.rotatingSecrets().stream()
+                      .findFirst()
+                      .map(StandbyReason.USER_ROTATING::with))
+              .or(() ->
+                  client.rejectedPassword(site.set()).map(StandbyReason.PASSWORD_DIFFERS::with));
     };
   }
 }

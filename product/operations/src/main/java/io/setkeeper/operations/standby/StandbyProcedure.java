@@ -100,19 +100,18 @@ public final class StandbyProcedure implements SetProcedure {
 
   private static Operation of(
       OperationTarget target, BiFunction<MigrateClient, SiteRequests, Change> change) {
-    return new Operation(
-        () -> {
-          BlockedException.throwIfPresent(
-              target
-                  .kube()
-                  .find(target.set().ref())
-                  .flatMap(it -> new StatefulSetObject(it).cluster())
-                  .map(it -> StandbyReason.SHARDED.with(it)));
-          MigrateClient client = new MigrateClient.Live(target.openAsUser(target.access()));
-          SiteRequests requests = new SiteRequests(target.patches(), target.clock());
-          return new StandbyProcedure(
-              client, requests, change.apply(client, requests), target.runtime().isLocal());
-        });
+    return new Operation(() -> {
+      BlockedException.throwIfPresent(
+          target
+              .kube()
+              .find(target.set().ref())
+              .flatMap(it -> new StatefulSetObject(it).cluster())
+              .map(it -> StandbyReason.SHARDED.with(it)));
+      MigrateClient client = new MigrateClient.Live(target.openAsUser(target.access()));
+      SiteRequests requests = new SiteRequests(target.patches(), target.clock());
+      return new StandbyProcedure(
+          client, requests, change.apply(client, requests), target.runtime().isLocal());
+    });
   }
 
   /** A plan of these steps. */
@@ -134,10 +133,9 @@ public final class StandbyProcedure implements SetProcedure {
     return change
         .plan(
             site(set)
-                .orElseThrow(
-                    () ->
-                        BlockedException.unhealthy(
-                            StandbyReason.NO_MEMBER.with(set.status().obstacle()))))
+                .orElseThrow(() ->
+                    BlockedException.unhealthy(
+                        StandbyReason.NO_MEMBER.with(set.status().obstacle()))))
         .noting(change.faultTolerance(ToleranceNotes.of(set, isSandbox)));
   }
 

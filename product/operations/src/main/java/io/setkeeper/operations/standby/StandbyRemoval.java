@@ -114,9 +114,8 @@ final class StandbyRemoval implements StandbyProcedure.Change {
         snapshot.record() instanceof PersistedState.Initiated record
             && set.primary()
                 .map(Mongod.InSet::config)
-                .filter(
-                    it ->
-                        !SiteRole.isUsedIn(it) && record.oldestVersion() >= it.version().version())
+                .filter(it ->
+                    !SiteRole.isUsedIn(it) && record.oldestVersion() >= it.version().version())
                 .isPresent();
     return Optional.of(
         isRecorded

@@ -225,13 +225,12 @@ final class ClusterUpgradeProcedure implements SetProcedure {
     List<MongoVersion> releases =
         routers.podObjects().stream()
             .filter(_ -> routers.status().healthy())
-            .flatMap(
-                pod ->
-                    cluster
-                        .client()
-                        .toRouter(pod, Mongods::version)
-                        .flatMap(MongoVersion::parse)
-                        .stream())
+            .flatMap(pod ->
+                cluster
+                    .client()
+                    .toRouter(pod, Mongods::version)
+                    .flatMap(MongoVersion::parse)
+                    .stream())
             .toList();
     return cluster
         .config()

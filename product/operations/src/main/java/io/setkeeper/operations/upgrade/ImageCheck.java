@@ -140,14 +140,12 @@ final class ImageCheck implements AutoCloseable {
     wanted.stream()
         .collect(
             Collectors.groupingBy(it -> podOf(it.set()), LinkedHashMap::new, Collectors.toList()))
-        .forEach(
-            (pod, own) -> {
-              // After a transient error, this runs again.
-              if (!pods.containsKey(pod)) {
-                create(
-                    pod, own.getFirst().set(), own.stream().map(Wanted::image).distinct().toList());
-              }
-            });
+        .forEach((pod, own) -> {
+          // After a transient error, this runs again.
+          if (!pods.containsKey(pod)) {
+            create(pod, own.getFirst().set(), own.stream().map(Wanted::image).distinct().toList());
+          }
+        });
   }
 
   private void create(Ref pod, ObservedSet set, List<String> images) {

@@ -33,12 +33,11 @@ record UnsafeTargets(Optional<LocalDate> today) {
         VersionAssessment.of(
             today.get(), parts.stream().map(it -> Servers.of(version, it.statefulSet())).toList());
     return after.warning().stream()
-        .map(
-            cause ->
-                after
-                    .upgradeTarget()
-                    .map(safe -> UpgradeReason.UNSAFE_TARGET_BEFORE.with(cause, safe.toString()))
-                    .orElseGet(() -> UpgradeReason.UNSAFE_TARGET.with(cause)))
+        .map(cause ->
+            after
+                .upgradeTarget()
+                .map(safe -> UpgradeReason.UNSAFE_TARGET_BEFORE.with(cause, safe.toString()))
+                .orElseGet(() -> UpgradeReason.UNSAFE_TARGET.with(cause)))
         .toList();
   }
 }

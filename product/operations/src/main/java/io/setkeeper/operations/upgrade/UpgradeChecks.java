@@ -85,12 +85,9 @@ record UpgradeChecks(
     return template.server().stream()
         .flatMap(member -> member.options().stream())
         .filter(option -> RemovedOptions.isRefused(option, Optional.of(by)))
-        .map(
-            option ->
-                UpgradeReason.REFUSED_OPTION.with(
-                    by,
-                    (option.flag() + " " + option.value()).strip(),
-                    option.origin().described()))
+        .map(option ->
+            UpgradeReason.REFUSED_OPTION.with(
+                by, (option.flag() + " " + option.value()).strip(), option.origin().described()))
         .toList();
   }
 
@@ -100,10 +97,9 @@ record UpgradeChecks(
         .filter(container -> container.name().equals(set.container()))
         .flatMap(ShellOfMongo::calls)
         .filter(call -> ShellOfMongo.missing(call.command(), set.image()).isEmpty())
-        .flatMap(
-            call ->
-                ShellOfMongo.missing(call.command(), image).stream()
-                    .map(shell -> UpgradeReason.MISSING_SHELL.with(call.name(), shell, image)))
+        .flatMap(call ->
+            ShellOfMongo.missing(call.command(), image).stream()
+                .map(shell -> UpgradeReason.MISSING_SHELL.with(call.name(), shell, image)))
         .toList();
   }
 

@@ -21,12 +21,11 @@ public final class UpgradeOperation {
    */
   public static Operation of(OperationTarget target, UpgradeRequest request, boolean checksImages) {
     ImageCheck images = imageCheck(target, checksImages);
-    return new Operation(
-        () ->
-            target.isSharded()
-                ? new ClusterUpgradeProcedure(target, request, images)
-                : new UpgradeProcedure(
-                    UpgradeClient.open(target, OperationKind.UPGRADE, images), request));
+    return new Operation(() ->
+        target.isSharded()
+            ? new ClusterUpgradeProcedure(target, request, images)
+            : new UpgradeProcedure(
+                UpgradeClient.open(target, OperationKind.UPGRADE, images), request));
   }
 
   /**
@@ -37,12 +36,11 @@ public final class UpgradeOperation {
   public static Operation back(
       OperationTarget target, Optional<String> image, boolean checksImages) {
     ImageCheck images = imageCheck(target, checksImages);
-    return new Operation(
-        () ->
-            target.isSharded()
-                ? new ClusterRollbackProcedure(target, image, images)
-                : new RollbackProcedure(
-                    UpgradeClient.open(target, OperationKind.ROLLBACK, images), image));
+    return new Operation(() ->
+        target.isSharded()
+            ? new ClusterRollbackProcedure(target, image, images)
+            : new RollbackProcedure(
+                UpgradeClient.open(target, OperationKind.ROLLBACK, images), image));
   }
 
   private static ImageCheck imageCheck(OperationTarget target, boolean isWanted) {

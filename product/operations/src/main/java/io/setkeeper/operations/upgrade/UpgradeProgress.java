@@ -51,23 +51,18 @@ public final class UpgradeProgress {
               OperationKind.UPGRADE, what, keepsFeatures ? List.of(pods) : STEPS, 0, true);
       return Optional.of(
           release
-              .map(
-                  to ->
-                      progress
-                          .continuedBy(
-                              "upgrade", "--to", to.toString(), "--mongodb-image", set.image())
-                          .noting(
-                              ProgressReason.OR_BACK, ProgressReason.FURTHER_RELEASE.with(), back))
-              .orElseGet(
-                  () ->
-                      progress.noting(
-                          ProgressReason.OR_BACK, ProgressReason.SAME_COMMAND.with(), back)));
+              .map(to ->
+                  progress
+                      .continuedBy("upgrade", "--to", to.toString(), "--mongodb-image", set.image())
+                      .noting(ProgressReason.OR_BACK, ProgressReason.FURTHER_RELEASE.with(), back))
+              .orElseGet(() ->
+                  progress.noting(
+                      ProgressReason.OR_BACK, ProgressReason.SAME_COMMAND.with(), back)));
     }
     return set.versions()
         .flatMap(it -> beforeFinish(set.image(), it, !it.sharded()))
-        .map(
-            it ->
-                set.isStandby() ? it.withoutCommand().noting(ProgressReason.FINISH_ON_ACTIVE) : it);
+        .map(it ->
+            set.isStandby() ? it.withoutCommand().noting(ProgressReason.FINISH_ON_ACTIVE) : it);
   }
 
   /** The upgrade whose FCV is left to raise. A shard alone can't finish it. */

@@ -21,13 +21,12 @@ public record UpgradeRequest(
   /** The request as the words of a command, without the set. */
   String command() {
     List<String> words = new ArrayList<>(List.of("upgrade"));
-    target.ifPresent(
-        it -> {
-          words.add("--to " + it.tag());
-          it.image().ifPresent(image -> words.add("--image " + image));
-          new TreeMap<>(it.via())
-              .forEach((release, image) -> words.add("--via " + release + "=" + image));
-        });
+    target.ifPresent(it -> {
+      words.add("--to " + it.tag());
+      it.image().ifPresent(image -> words.add("--image " + image));
+      new TreeMap<>(it.via())
+          .forEach((release, image) -> words.add("--via " + release + "=" + image));
+    });
     if (finish) {
       words.add("--finish");
     }

@@ -83,10 +83,9 @@ public final class EditedFiles implements ManifestSync {
 
   private boolean hasSecrets(ManifestFiles files) {
     return live.reader().get().stream()
-        .anyMatch(
-            set ->
-                live.aspects().stream()
-                    .anyMatch(it -> !Drift.secrets(it, files.objects(), set, live).isEmpty()));
+        .anyMatch(set ->
+            live.aspects().stream()
+                .anyMatch(it -> !Drift.secrets(it, files.objects(), set, live).isEmpty()));
   }
 
   @Override
@@ -109,12 +108,10 @@ public final class EditedFiles implements ManifestSync {
     List<String> obstacles = new ArrayList<>();
     for (ObjectNode set : live.reader().get()) {
       values(files, set)
-          .ifPresent(
-              it ->
-                  live.valuesObstacle(set)
-                      .ifPresentOrElse(
-                          obstacles::add,
-                          () -> files.apply(it, live.values(it.tree(), List.of(set)))));
+          .ifPresent(it ->
+              live.valuesObstacle(set)
+                  .ifPresentOrElse(
+                      obstacles::add, () -> files.apply(it, live.values(it.tree(), List.of(set)))));
       live.aspects().forEach(it -> files.copy(it, set, live));
       if (live.aspects().contains(Aspect.SHARDING)) {
         List<Item> moved = ObsoleteObjects.ofConverted(files.objects(), set);

@@ -31,10 +31,8 @@ record KustomizedResult(List<String> paths, LiveSets live, Environment environme
     return compare(
         rendered -> sets.stream().flatMap(it -> differences(rendered, it)),
         sets.stream()
-            .flatMap(
-                set ->
-                    live.aspects().stream()
-                        .flatMap(it -> PatchText.manifest(it, set, set).stream()))
+            .flatMap(set ->
+                live.aspects().stream().flatMap(it -> PatchText.manifest(it, set, set).stream()))
             .toList());
   }
 

@@ -84,13 +84,12 @@ public final class PrintedChange implements ManifestSync {
   private List<String> manifests(List<ObjectNode> sets) {
     String documents =
         sets.stream()
-            .flatMap(
-                set ->
-                    live.aspects().stream()
-                        // A conversion writes the shard's complete manifest, and migrate prints a
-                        // command.
-                        .filter(it -> it != Aspect.SHARDING && it != Aspect.JOIN)
-                        .flatMap(it -> PatchText.manifest(it, former(set), set).stream()))
+            .flatMap(set ->
+                live.aspects().stream()
+                    // A conversion writes the shard's complete manifest, and migrate prints a
+                    // command.
+                    .filter(it -> it != Aspect.SHARDING && it != Aspect.JOIN)
+                    .flatMap(it -> PatchText.manifest(it, former(set), set).stream()))
             .collect(Collectors.joining("\n---\n"));
     if (documents.isEmpty()) {
       return List.of();

@@ -80,19 +80,17 @@ class OperationInventoryTest {
   private String inProgress() {
     return OperationInventory.of(new ObservedSet(set, "mongo", snapshot, healthy, pods), pvcs)
         .stream()
-        .map(
-            it ->
-                it.what().code()
-                    + " "
-                    + it.steps().stream().map(OperationProgress.Step::state).toList()
-                    + it.command()
-                        .map(StepReason::facts)
-                        .map(
-                            facts ->
-                                " "
-                                    + facts.getOrDefault(
-                                        "pod", facts.get("verb") + "" + facts.get("flags")))
-                        .orElse(""))
+        .map(it ->
+            it.what().code()
+                + " "
+                + it.steps().stream().map(OperationProgress.Step::state).toList()
+                + it.command()
+                    .map(StepReason::facts)
+                    .map(facts ->
+                        " "
+                            + facts.getOrDefault(
+                                "pod", facts.get("verb") + "" + facts.get("flags")))
+                    .orElse(""))
         .collect(Collectors.joining("; "));
   }
 

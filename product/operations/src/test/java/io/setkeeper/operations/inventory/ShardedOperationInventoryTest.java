@@ -21,11 +21,11 @@ class ShardedOperationInventoryTest {
   private static ObjectNode part(String name, String command) {
     return Json.parse(
         """
-    {"metadata": {"name": "%s", "namespace": "db", "labels": {"setkeeper.io/cluster": "shop"},
-                  "creationTimestamp": "2026-01-01T00:00:00Z"},
-     "spec": {"template": {"spec": {"containers": [
-       {"name": "mongo", "image": "mongo:8.0", "command": ["%s"]}]}}}}
-    """
+        {"metadata": {"name": "%s", "namespace": "db", "labels": {"setkeeper.io/cluster": "shop"},
+                      "creationTimestamp": "2026-01-01T00:00:00Z"},
+         "spec": {"template": {"spec": {"containers": [
+           {"name": "mongo", "image": "mongo:8.0", "command": ["%s"]}]}}}}
+        """
             .formatted(name, command.replace(" ", "\", \"")));
   }
 
@@ -42,12 +42,11 @@ class ShardedOperationInventoryTest {
                 it -> new StatefulSetObject(it).template(ConfigMaps.NONE))
             .getFirst();
     return OperationInventory.of(cluster, List.of(), Optional.empty()).stream()
-        .map(
-            it ->
-                it.steps().stream().map(OperationProgress.Step::state).toList()
-                    + it.command()
-                        .map(next -> " " + next.facts().get("verb") + next.facts().get("flags"))
-                        .orElse(""))
+        .map(it ->
+            it.steps().stream().map(OperationProgress.Step::state).toList()
+                + it.command()
+                    .map(next -> " " + next.facts().get("verb") + next.facts().get("flags"))
+                    .orElse(""))
         .toList();
   }
 

@@ -60,12 +60,12 @@ final class JoinedSet implements MigrateClient {
         REF,
         Json.parse(
             """
-        {"apiVersion": "apps/v1", "kind": "StatefulSet",
-         "metadata": {"name": "db", "namespace": "shop", "annotations": {"team": "a",
-           "join.setkeeper.io/seeds": "old-0.old.legacy:27017",
-           "join.setkeeper.io/source": "legacy/statefulset/old"}},
-         "spec": {"template": {"metadata": {"labels": {"app": "db"}}}}}
-        """));
+            {"apiVersion": "apps/v1", "kind": "StatefulSet",
+             "metadata": {"name": "db", "namespace": "shop", "annotations": {"team": "a",
+               "join.setkeeper.io/seeds": "old-0.old.legacy:27017",
+               "join.setkeeper.io/source": "legacy/statefulset/old"}},
+             "spec": {"template": {"metadata": {"labels": {"app": "db"}}}}}
+            """));
   }
 
   /** Adds a backup container, which has taken one base backup. */
@@ -74,9 +74,9 @@ final class JoinedSet implements MigrateClient {
         REF,
         Json.parse(
             """
-        {"spec": {"template": {"spec": {"containers": [
-          {"name": "backup", "env": [{"name": "SETKEEPER_BACKUP_OF", "value": "shop/db"}]}]}}}}
-        """));
+            {"spec": {"template": {"spec": {"containers": [
+              {"name": "backup", "env": [{"name": "SETKEEPER_BACKUP_OF", "value": "shop/db"}]}]}}}}
+            """));
     Json.with(pod, "metadata", "annotations")
         .put(
             Annotations.BACKUP_REPORT,
@@ -120,13 +120,12 @@ final class JoinedSet implements MigrateClient {
             new Member(1, NEW, votes, votes, phase == Phase.FOLLOW, 0, false, false, Map.of()));
     List<PeerView> peers =
         members.stream()
-            .map(
-                it ->
-                    PeerView.of(
-                        it.id(),
-                        it.voting() ? MemberState.PRIMARY : MemberState.SECONDARY,
-                        true,
-                        new OpTime(1, 1000, 1)))
+            .map(it ->
+                PeerView.of(
+                    it.id(),
+                    it.voting() ? MemberState.PRIMARY : MemberState.SECONDARY,
+                    true,
+                    new OpTime(1, 1000, 1)))
             .toList();
     return FakeSet.mongod(
         1,

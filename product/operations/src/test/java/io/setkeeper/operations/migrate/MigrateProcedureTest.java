@@ -39,10 +39,8 @@ class MigrateProcedureTest {
 
   private Operation operation(Goal goal, boolean skipsChecks) {
     MigrateRequest request = new MigrateRequest(goal, skipsChecks, skipsChecks);
-    return new Operation(
-        () ->
-            new MigrateProcedure(
-                set, fixture.patches(), " --context prod", this::tick, request, true));
+    return new Operation(() ->
+        new MigrateProcedure(set, fixture.patches(), " --context prod", this::tick, request, true));
   }
 
   private String run(Goal goal) {

@@ -56,11 +56,10 @@ final class FakeSite implements MigrateClient {
           new ConfigVersion(1, 7),
           IntStream.range(0, 4)
               .mapToObj(id -> Member.voter(id, host(id)))
-              .map(
-                  it ->
-                      isOwn(it)
-                          ? SiteRole.STANDBY.assign(it.with(0, 0).withHidden(true))
-                          : SiteRole.ACTIVE.assign(it))
+              .map(it ->
+                  isOwn(it)
+                      ? SiteRole.STANDBY.assign(it.with(0, 0).withHidden(true))
+                      : SiteRole.ACTIVE.assign(it))
               .toList(),
           Optional.of("65aa"));
   PersistedState.Initiated record = new PersistedState.Initiated("1", "65aa", 3);
@@ -146,22 +145,18 @@ final class FakeSite implements MigrateClient {
     Map<String, Mongod> answers = new HashMap<>();
     peers.stream()
         .filter(it -> it.id() < 2 && it.healthy())
-        .forEach(
-            it ->
-                answers.put(
-                    "db-" + it.id(),
-                    FakeSet.mongod(it.id(), it.state(), config.members(), peers)
-                        .withConfig(config)));
+        .forEach(it ->
+            answers.put(
+                "db-" + it.id(),
+                FakeSet.mongod(it.id(), it.state(), config.members(), peers).withConfig(config)));
     Snapshot snapshot =
         FakeSet.NO_MEMBERS
             .withStatefulSet(
                 new StatefulSetView.Known("shop", "db", 2, 0, false, true, AnnotationSpec.NONE))
             .withPods(
                 Stream.of(0, 1)
-                    .map(
-                        id ->
-                            FakeSet.pod(id, "uid-" + id, host(id))
-                                .withRunning(!stopped.contains(id)))
+                    .map(id ->
+                        FakeSet.pod(id, "uid-" + id, host(id)).withRunning(!stopped.contains(id)))
                     .toList())
             .withRecord(record)
             .withUsers(users)

@@ -78,12 +78,11 @@ class SiteProgressTest {
     assertThat(inventory(site.read())).containsExactly(OperationKind.SITE_SWITCH);
     assertThat(blockingMaintenance(site.read())).containsExactly(ProgressReason.SITE_SWITCH.with());
     assertThat(WAITING)
-        .allSatisfy(
-            it ->
-                assertThat(refusal(it, site.read()))
-                    .contains(
-                        "unfinished operation: Switch of the sites",
-                        "continue with: setkeeper standby switch db"));
+        .allSatisfy(it ->
+            assertThat(refusal(it, site.read()))
+                .contains(
+                    "unfinished operation: Switch of the sites",
+                    "continue with: setkeeper standby switch db"));
   }
 
   @Test

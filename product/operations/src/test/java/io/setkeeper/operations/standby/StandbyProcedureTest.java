@@ -52,14 +52,9 @@ class StandbyProcedureTest {
   }
 
   private Operation switchOver(boolean ignoresClients) {
-    return operation(
-        it ->
-            new SiteSwitch(
-                site,
-                it,
-                new ConnectedClientCheck(site, fixture.kube()),
-                () -> now,
-                ignoresClients));
+    return operation(it ->
+        new SiteSwitch(
+            site, it, new ConnectedClientCheck(site, fixture.kube()), () -> now, ignoresClients));
   }
 
   private Operation promote() {

@@ -84,11 +84,10 @@ final class UpgradingSet {
           set.versions.features());
     }
     MongoVersion.parse(Meta.annotation(patch, Annotations.COMPATIBILITY))
-        .ifPresent(
-            features -> {
-              history.add("features " + features);
-              report(set.versions.release(), features);
-            });
+        .ifPresent(features -> {
+          history.add("features " + features);
+          report(set.versions.release(), features);
+        });
   }
 
   private void report(MongoVersion release, MongoVersion features) {

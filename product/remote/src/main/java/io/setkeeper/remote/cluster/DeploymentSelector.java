@@ -103,25 +103,21 @@ public record DeploymentSelector(
   /** The cluster of a name. Without a name, it is the one that all sets belong to. */
   private Optional<ShardedCluster> cluster(Optional<String> named) {
     return clusters.stream()
-        .filter(
-            it ->
-                named
-                    .map(it.name()::equals)
-                    .orElseGet(
-                        () ->
-                            clusters.size() == 1
-                                && sets.stream().allMatch(set -> belongs(set, it))))
+        .filter(it ->
+            named
+                .map(it.name()::equals)
+                .orElseGet(
+                    () -> clusters.size() == 1 && sets.stream().allMatch(set -> belongs(set, it))))
         .findFirst();
   }
 
   private ShardedCluster requireCluster(String name) {
     return cluster(Optional.of(name))
-        .orElseThrow(
-            () ->
-                new CommandException(
-                    "There is no sharded cluster '%s' in namespace '%s'"
-                        .formatted(name, at.namespace()),
-                    names().isEmpty() ? remedy() : "There are: " + names()));
+        .orElseThrow(() ->
+            new CommandException(
+                "There is no sharded cluster '%s' in namespace '%s'"
+                    .formatted(name, at.namespace()),
+                names().isEmpty() ? remedy() : "There are: " + names()));
   }
 
   /**
@@ -148,12 +144,11 @@ public record DeploymentSelector(
     }
     if (owners.isEmpty()) {
       throw SavedStatefulSet.interrupted(at.kube(), at.namespace(), named)
-          .orElseGet(
-              () ->
-                  new CommandException(
-                      "There is no replica set or sharded cluster '%s' in namespace '%s'"
-                          .formatted(named.get(), at.namespace()),
-                      "There are: " + names()));
+          .orElseGet(() ->
+              new CommandException(
+                  "There is no replica set or sharded cluster '%s' in namespace '%s'"
+                      .formatted(named.get(), at.namespace()),
+                  "There are: " + names()));
     }
     ShardedCluster.Part part = owners.getFirst().part(named.get()).orElseThrow();
     if (part.role() == ClusterRole.ROUTER) {

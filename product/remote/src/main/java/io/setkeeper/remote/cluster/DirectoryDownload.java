@@ -50,28 +50,26 @@ public record DirectoryDownload(Exec exec) {
   }
 
   public static DirectoryDownload in(Kube kube, String namespace) {
-    return new DirectoryDownload(
-        (pod, container, timeout, out, command) ->
-            kube.exec(Ref.to(Kind.POD, namespace, pod), container, timeout, out, command));
+    return new DirectoryDownload((pod, container, timeout, out, command) ->
+        kube.exec(Ref.to(Kind.POD, namespace, pod), container, timeout, out, command));
   }
 
   /** A sandbox's containers are processes of this machine, and name its paths. */
   public static DirectoryDownload local() {
-    return new DirectoryDownload(
-        (_, _, timeout, out, command) -> {
-          try {
-            int code =
-                new Subprocess(List.of(command))
-                    .separateErrors()
-                    .outputTo(out)
-                    .timeout(timeout)
-                    .run()
-                    .exitCode();
-            return Optional.of("the command exited with " + code).filter(_ -> code != 0);
-          } catch (IOException e) {
-            return Optional.of(String.valueOf(e.getMessage()));
-          }
-        });
+    return new DirectoryDownload((_, _, timeout, out, command) -> {
+      try {
+        int code =
+            new Subprocess(List.of(command))
+                .separateErrors()
+                .outputTo(out)
+                .timeout(timeout)
+                .run()
+                .exitCode();
+        return Optional.of("the command exited with " + code).filter(_ -> code != 0);
+      } catch (IOException e) {
+        return Optional.of(String.valueOf(e.getMessage()));
+      }
+    });
   }
 
   /**

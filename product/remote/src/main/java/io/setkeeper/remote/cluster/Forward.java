@@ -127,15 +127,14 @@ final class Forward implements AutoCloseable {
   }
 
   private void removeClosed() {
-    connections.removeIf(
-        connection -> {
-          connection.failure().ifPresent(failure -> lastFailure = Optional.of(failure));
-          boolean isClosed = !connection.isAlive();
-          if (isClosed) {
-            connection.slot.close();
-          }
-          return isClosed;
-        });
+    connections.removeIf(connection -> {
+      connection.failure().ifPresent(failure -> lastFailure = Optional.of(failure));
+      boolean isClosed = !connection.isAlive();
+      if (isClosed) {
+        connection.slot.close();
+      }
+      return isClosed;
+    });
   }
 
   @Override
@@ -193,10 +192,9 @@ final class Forward implements AutoCloseable {
 
     Optional<Throwable> failure() {
       return handle.stream()
-          .flatMap(
-              forward ->
-                  Stream.of(forward.getServerThrowables(), forward.getClientThrowables())
-                      .flatMap(java.util.Collection::stream))
+          .flatMap(forward ->
+              Stream.of(forward.getServerThrowables(), forward.getClientThrowables())
+                  .flatMap(java.util.Collection::stream))
           .findFirst();
     }
 

@@ -256,13 +256,12 @@ public final class Kube implements AutoCloseable {
   private void patch(Ref ref, JsonNode patch, PatchContext merge) {
     var type = ApiRequests.definition(ref.type(), ref.apiVersion().replaceFirst("^.*/", ""));
     merge.setFieldManager(FIELD_MANAGER);
-    api.call(
-        () ->
-            client
-                .genericKubernetesResources(type)
-                .inNamespace(ref.namespace())
-                .withName(ref.name())
-                .patch(merge, patch.toString()));
+    api.call(() ->
+        client
+            .genericKubernetesResources(type)
+            .inNamespace(ref.namespace())
+            .withName(ref.name())
+            .patch(merge, patch.toString()));
   }
 
   /** Deletes an object. Its controller may take a while to finish this. */

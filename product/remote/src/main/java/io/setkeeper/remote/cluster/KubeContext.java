@@ -45,11 +45,9 @@ public record KubeContext(Optional<Path> file, KubeconfigContext context, Enviro
     String host =
         environment
             .get("KUBERNETES_SERVICE_HOST")
-            .orElseThrow(
-                () ->
-                    new CommandException(
-                        "KUBERNETES_SERVICE_HOST is not set",
-                        "Outside a pod, use the setkeeper CLI"));
+            .orElseThrow(() ->
+                new CommandException(
+                    "KUBERNETES_SERVICE_HOST is not set", "Outside a pod, use the setkeeper CLI"));
     int port = Integer.parseInt(environment.get("KUBERNETES_SERVICE_PORT").orElse("443"));
     try {
       return new KubeContext(

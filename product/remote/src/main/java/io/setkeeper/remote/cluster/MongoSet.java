@@ -139,9 +139,8 @@ public record MongoSet(
           "There is no StatefulSet%s with a mongod --replSet in namespace '%s'"
               .formatted(named.map(" '%s'"::formatted).orElse(""), namespace);
       throw SavedStatefulSet.interrupted(kube, namespace, named)
-          .orElseGet(
-              () ->
-                  new CommandException(missing, names.isEmpty() ? remedy : "There are: " + names));
+          .orElseGet(() ->
+              new CommandException(missing, names.isEmpty() ? remedy : "There are: " + names));
     }
     return meant.getFirst();
   }

@@ -46,11 +46,10 @@ public record ObjectCreation(Kube kube, Consumer<String> out) {
       }
     }
     missing.forEach(manifest -> ask(manifest, missing));
-    missing.forEach(
-        manifest -> {
-          orRefuse(manifest, () -> kube.create(manifest.ref(), manifest.object()));
-          out.accept(manifest.ref() + " created");
-        });
+    missing.forEach(manifest -> {
+      orRefuse(manifest, () -> kube.create(manifest.ref(), manifest.object()));
+      out.accept(manifest.ref() + " created");
+    });
   }
 
   /**

@@ -83,13 +83,12 @@ public record PodInfo(
 
   private static Container container(String name, Optional<ObjectNode> status) {
     return status
-        .map(
-            s ->
-                new Container(
-                    name,
-                    pid(s),
-                    Fields.number(s, 0, "restartCount"),
-                    Json.text(s, "state", "waiting", "reason")))
+        .map(s ->
+            new Container(
+                name,
+                pid(s),
+                Fields.number(s, 0, "restartCount"),
+                Json.text(s, "state", "waiting", "reason")))
         .orElseGet(() -> new Container(name, OptionalLong.empty(), 0, ""));
   }
 

@@ -31,13 +31,12 @@ public record Ref(Kind type, String apiVersion, String namespace, String name) {
     String namespace = Json.text(object, "metadata", "namespace");
     return Kind.named(kind)
         .filter(type -> type.apiVersions().contains(apiVersion))
-        .map(
-            type ->
-                new Ref(
-                    type,
-                    apiVersion,
-                    !type.namespaced() ? "" : namespace.isEmpty() ? defaultNamespace : namespace,
-                    Json.name(object)));
+        .map(type ->
+            new Ref(
+                type,
+                apiVersion,
+                !type.namespaced() ? "" : namespace.isEmpty() ? defaultNamespace : namespace,
+                Json.name(object)));
   }
 
   /** The path of the object's collection. */

@@ -93,12 +93,11 @@ public record SavedStatefulSet(Kube kube, Ref statefulSet) {
     List<String> names =
         named
             .map(List::of)
-            .orElseGet(
-                () ->
-                    kube.list(Kind.CONFIG_MAP, namespace).stream()
-                        .filter(SavedStatefulSet::isOurs)
-                        .map(object -> Json.name(object).replaceFirst(SUFFIX + "$", ""))
-                        .toList());
+            .orElseGet(() ->
+                kube.list(Kind.CONFIG_MAP, namespace).stream()
+                    .filter(SavedStatefulSet::isOurs)
+                    .map(object -> Json.name(object).replaceFirst(SUFFIX + "$", ""))
+                    .toList());
     return names.stream()
         .map(name -> new SavedStatefulSet(kube, Ref.to(Kind.STATEFUL_SET, namespace, name)))
         .filter(saved -> kube.find(saved.statefulSet()).isEmpty())
@@ -132,12 +131,11 @@ public record SavedStatefulSet(Kube kube, Ref statefulSet) {
     try {
       return missing(kube, namespace, named).stream()
           .findFirst()
-          .map(
-              saved ->
-                  new CommandException(
-                      "There is no %s now: its replacement by 'setkeeper resize' was interrupted"
-                          .formatted(saved.statefulSet()),
-                      "Run the same command again; or create it: " + saved.howToCreate()));
+          .map(saved ->
+              new CommandException(
+                  "There is no %s now: its replacement by 'setkeeper resize' was interrupted"
+                      .formatted(saved.statefulSet()),
+                  "Run the same command again; or create it: " + saved.howToCreate()));
     } catch (ApiException mayNotBeRead) {
       return Optional.empty();
     }

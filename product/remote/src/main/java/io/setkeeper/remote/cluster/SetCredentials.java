@@ -25,11 +25,10 @@ public record SetCredentials(Optional<Credentials> user, Optional<Credentials> k
   /** Reads the credentials of a set. */
   public static SetCredentials of(Kube kube, MongoSet set) {
     return kube.find(set.ref())
-        .map(
-            found ->
-                of(
-                    MongoSet.template(kube, found),
-                    (kind, name) -> kube.find(Ref.to(kind, set.namespace(), name))))
+        .map(found ->
+            of(
+                MongoSet.template(kube, found),
+                (kind, name) -> kube.find(Ref.to(kind, set.namespace(), name))))
         .orElse(NONE);
   }
 
@@ -70,13 +69,10 @@ public record SetCredentials(Optional<Credentials> user, Optional<Credentials> k
     return mongod
         .value(flags)
         .flatMap(path -> SecretEntry.ofFile(template.spec(), mongod.container(), path))
-        .map(
-            entry ->
-                ActiveTlsSecret.of(template)
-                    .map(
-                        active ->
-                            active.resolve(entry, it -> !text(it, sources).orElse("").isEmpty()))
-                    .orElse(entry))
+        .map(entry ->
+            ActiveTlsSecret.of(template)
+                .map(active -> active.resolve(entry, it -> !text(it, sources).orElse("").isEmpty()))
+                .orElse(entry))
         .flatMap(entry -> text(entry, sources));
   }
 

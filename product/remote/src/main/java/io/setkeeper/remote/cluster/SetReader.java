@@ -112,10 +112,8 @@ public final class SetReader implements AutoCloseable {
 
   private boolean mayStillConnect(Snapshot snapshot) {
     return snapshot.pods().stream()
-        .filter(
-            pod ->
-                snapshot.mongod(pod.name()) instanceof Mongod.Unknown it
-                    && !it.access().isLasting())
+        .filter(pod ->
+            snapshot.mongod(pod.name()) instanceof Mongod.Unknown it && !it.access().isLasting())
         .filter(pod -> pod.placement().unreportedSince().isEmpty()) // a dead node forwards nothing
         .anyMatch(pod -> forwards.filter(it -> it.isOpen(pod.name())).isPresent());
   }

@@ -41,13 +41,11 @@ public record ShardedCluster(String namespace, String name, List<Part> parts) {
     public static Optional<Part> of(JsonNode statefulSet, PodTemplate template) {
       return template
           .role()
-          .map(
-              role ->
-                  new Part(
-                      role,
-                      MongoSet.of(
-                          new StatefulSetObject(statefulSet), template.server().orElseThrow()),
-                      statefulSet));
+          .map(role ->
+              new Part(
+                  role,
+                  MongoSet.of(new StatefulSetObject(statefulSet), template.server().orElseThrow()),
+                  statefulSet));
     }
 
     /** Whether it has the request to drain, which a removed shard keeps. */

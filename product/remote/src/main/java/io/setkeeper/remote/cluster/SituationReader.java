@@ -24,15 +24,12 @@ public final class SituationReader {
     Ref state =
         Ref.to(
             Kind.CONFIG_MAP, statefulSet.namespace(), DeclaredSet.recordName(statefulSet.name()));
-    return Kube.ifAllowed(
-            () ->
-                kube.find(state)
-                    .map(SituationReader::recordedIn)
-                    .orElseGet(() -> requested(kube, statefulSet, AnnotationSpec::joins)))
-        .or(
-            () ->
-                Kube.ifAllowed(
-                    () -> requested(kube, statefulSet, it -> it.join().phase().isPresent())))
+    return Kube.ifAllowed(() ->
+            kube.find(state)
+                .map(SituationReader::recordedIn)
+                .orElseGet(() -> requested(kube, statefulSet, AnnotationSpec::joins)))
+        .or(() ->
+            Kube.ifAllowed(() -> requested(kube, statefulSet, it -> it.join().phase().isPresent())))
         .orElseGet(Situation.Alone::new);
   }
 

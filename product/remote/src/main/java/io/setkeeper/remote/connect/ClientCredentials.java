@@ -69,12 +69,9 @@ public final class ClientCredentials {
     if (user.isEmpty() && opened.set().requiresAuth()) {
       throw new CommandException(
           ofApplication(opened, Optional.empty())
-              .flatMap(
-                  first ->
-                      database.map(
-                          name ->
-                              "The user %s has no role in the database %s"
-                                  .formatted(first.user(), name)))
+              .flatMap(first ->
+                  database.map(name ->
+                      "The user %s has no role in the database %s".formatted(first.user(), name)))
               .orElse("--login finds no password for " + opened.set().setName()),
           "Set MONGODB_USERNAME and MONGODB_PASSWORD in this command's environment");
     }
@@ -181,10 +178,9 @@ public final class ClientCredentials {
   /** Only a role of the database admin can have privileges in another database. */
   private static boolean mayReach(List<Principal> roles, String database) {
     return roles.stream()
-        .anyMatch(
-            it ->
-                it.database().equals(database)
-                    || (it.database().equals("admin") && !LIMITED_ROLES.contains(it.name())));
+        .anyMatch(it ->
+            it.database().equals(database)
+                || (it.database().equals("admin") && !LIMITED_ROLES.contains(it.name())));
   }
 
   /** The Secret of the set's first declared user. */

@@ -54,16 +54,15 @@ public final class ClientUri {
       return Optional.empty();
     }
     return ShardedCluster.of(kube, set)
-        .map(
-            cluster ->
-                "Warning: statefulset/%s %s of %s. Writes that bypass the routers can be lost, or damage the cluster. For applications: setkeeper %s %s%s"
-                    .formatted(
-                        set.name(),
-                        cluster.shards().contains(set) ? "is a shard" : "has the config servers",
-                        cluster,
-                        command,
-                        cluster,
-                        runtime.options(set.namespace())));
+        .map(cluster ->
+            "Warning: statefulset/%s %s of %s. Writes that bypass the routers can be lost, or damage the cluster. For applications: setkeeper %s %s%s"
+                .formatted(
+                    set.name(),
+                    cluster.shards().contains(set) ? "is a shard" : "has the config servers",
+                    cluster,
+                    command,
+                    cluster,
+                    runtime.options(set.namespace())));
   }
 
   /** The note for a standby, or a set whose clients still work with the source of a migration. */
@@ -76,10 +75,8 @@ public final class ClientUri {
             .collect(Collectors.joining(", "));
     return situation
         .placeOfPrimary()
-        .map(
-            it ->
-                "Note: %s. Clients are sent there, and must be able to reach %s"
-                    .formatted(it, seeds));
+        .map(it ->
+            "Note: %s. Clients are sent there, and must be able to reach %s".formatted(it, seeds));
   }
 
   /** Adds the default database to a connection string that names none. */

@@ -262,16 +262,15 @@ public final class Connect implements AutoCloseable {
       pods.stream().filter(Pod::running).forEach(pod -> running.put(pod.name(), pod));
       subscriptions
           .entrySet()
-          .removeIf(
-              subscription -> {
-                Pod pod = running.get(subscription.getKey());
-                boolean gone = pod == null || !pod.uid().equals(subscription.getValue().uid());
-                if (gone) {
-                  subscription.getValue().watch().close();
-                  heard.remove(subscription.getKey());
-                }
-                return gone;
-              });
+          .removeIf(subscription -> {
+            Pod pod = running.get(subscription.getKey());
+            boolean gone = pod == null || !pod.uid().equals(subscription.getValue().uid());
+            if (gone) {
+              subscription.getValue().watch().close();
+              heard.remove(subscription.getKey());
+            }
+            return gone;
+          });
       running.forEach((name, pod) -> subscriptions.computeIfAbsent(name, _ -> subscribe(pod)));
     }
 

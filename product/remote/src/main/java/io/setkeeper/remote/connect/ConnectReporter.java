@@ -50,15 +50,14 @@ public final class ConnectReporter {
 
   private void printJson() {
     json.filter(_ -> now.uri().isPresent())
-        .ifPresent(
-            out -> {
-              Optional<JsonNode> line = Optional.of(toJson(now));
-              if (!line.equals(last)) {
-                out.println(line.get());
-                out.flush();
-                last = line;
-              }
-            });
+        .ifPresent(out -> {
+          Optional<JsonNode> line = Optional.of(toJson(now));
+          if (!line.equals(last)) {
+            out.println(line.get());
+            out.flush();
+            last = line;
+          }
+        });
   }
 
   /** The fields are a contract with scripts. Unknown values are null. */
@@ -74,13 +73,12 @@ public final class ConnectReporter {
     var members = json.putArray("members");
     membership
         .pods()
-        .forEach(
-            (member, pod) -> {
-              ObjectNode each = members.addObject().put("host", member.toString());
-              each.put("pod", pod.orElse(null));
-              each.put("port", view.proxies().get(member));
-              each.put("away", pod.map(view.unavailable()::containsKey).orElse(false));
-            });
+        .forEach((member, pod) -> {
+          ObjectNode each = members.addObject().put("host", member.toString());
+          each.put("pod", pod.orElse(null));
+          each.put("port", view.proxies().get(member));
+          each.put("away", pod.map(view.unavailable()::containsKey).orElse(false));
+        });
     return json;
   }
 }

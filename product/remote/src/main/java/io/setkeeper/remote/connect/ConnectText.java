@@ -32,21 +32,18 @@ final class ConnectText {
 
   private static void proxies(ProxiesSnapshot before, ProxiesSnapshot now, List<String> lines) {
     now.proxies()
-        .forEach(
-            (member, port) -> {
-              if (!before.proxies().containsKey(member)) {
-                lines.add("127.0.0.1:%d leads to %s".formatted(port, member));
-              }
-            });
+        .forEach((member, port) -> {
+          if (!before.proxies().containsKey(member)) {
+            lines.add("127.0.0.1:%d leads to %s".formatted(port, member));
+          }
+        });
     before
         .proxies()
-        .forEach(
-            (member, port) -> {
-              if (!now.proxies().containsKey(member)) {
-                lines.add(
-                    "%s is no longer a member: 127.0.0.1:%d is closed".formatted(member, port));
-              }
-            });
+        .forEach((member, port) -> {
+          if (!now.proxies().containsKey(member)) {
+            lines.add("%s is no longer a member: 127.0.0.1:%d is closed".formatted(member, port));
+          }
+        });
   }
 
   private static void strangers(ProxiesSnapshot before, ProxiesSnapshot now, List<String> lines) {
@@ -54,32 +51,29 @@ final class ConnectText {
     now.membership().stream()
         .flatMap(membership -> membership.strangers().stream())
         .filter(member -> !known.contains(member))
-        .forEach(
-            member ->
-                lines.add(
-                    "%s is a member, but not a pod of this StatefulSet: it gets no proxy, and clients"
-                            .formatted(member)
-                        + " use its own address"));
+        .forEach(member ->
+            lines.add(
+                "%s is a member, but not a pod of this StatefulSet: it gets no proxy, and clients"
+                        .formatted(member)
+                    + " use its own address"));
   }
 
   private static void pods(ProxiesSnapshot before, ProxiesSnapshot now, List<String> lines) {
     now.unavailable()
-        .forEach(
-            (pod, why) -> {
-              if (!before.unavailable().containsKey(pod)) {
-                lines.add("%s is unavailable: %s".formatted(pod, why));
-              }
-            });
+        .forEach((pod, why) -> {
+          if (!before.unavailable().containsKey(pod)) {
+            lines.add("%s is unavailable: %s".formatted(pod, why));
+          }
+        });
     before
         .unavailable()
         .keySet()
-        .forEach(
-            pod -> {
-              boolean isMember = now.membership().map(m -> m.member(pod).isPresent()).orElse(true);
-              if (!now.unavailable().containsKey(pod) && isMember) {
-                lines.add("%s is back".formatted(pod));
-              }
-            });
+        .forEach(pod -> {
+          boolean isMember = now.membership().map(m -> m.member(pod).isPresent()).orElse(true);
+          if (!now.unavailable().containsKey(pod) && isMember) {
+            lines.add("%s is back".formatted(pod));
+          }
+        });
   }
 
   private static Optional<String> primary(ProxiesSnapshot before, ProxiesSnapshot now) {

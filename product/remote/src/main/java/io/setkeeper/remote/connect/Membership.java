@@ -102,10 +102,8 @@ record Membership(
       members.put(
           member,
           pod(set, pods, hellos, host)
-              .or(
-                  () ->
-                      before.flatMap(
-                          m -> Optional.ofNullable(m.pods.get(member)).flatMap(p -> p))));
+              .or(() ->
+                  before.flatMap(m -> Optional.ofNullable(m.pods.get(member)).flatMap(p -> p))));
     }
     Optional<HostPort> primary = trusted.writable() ? trusted.self() : trusted.primary();
     return new Membership(trusted.set().orElseThrow(), members, primary.map(Membership::address));
@@ -126,12 +124,11 @@ record Membership(
         .map(Map.Entry::getKey)
         .min(comparingInt(String::length).thenComparing(pod -> pod))
         .or(() -> named(set, host))
-        .or(
-            () ->
-                pods.stream()
-                    .filter(pod -> pod.host().equals(host) || isAt(pod, host, set.port()))
-                    .map(Pod::name)
-                    .findFirst());
+        .or(() ->
+            pods.stream()
+                .filter(pod -> pod.host().equals(host) || isAt(pod, host, set.port()))
+                .map(Pod::name)
+                .findFirst());
   }
 
   private static boolean isAt(Pod pod, HostPort host, int port) {

@@ -28,10 +28,9 @@ record ProxiesSnapshot(
   Optional<String> uri() {
     return membership
         .filter(_ -> !proxies.isEmpty())
-        .map(
-            known ->
-                known.areRouters()
-                    ? ConnectionString.ofRouterProxies(proxies)
-                    : ConnectionString.outside(known.set(), proxies));
+        .map(known ->
+            known.areRouters()
+                ? ConnectionString.ofRouterProxies(proxies)
+                : ConnectionString.outside(known.set(), proxies));
   }
 }

@@ -41,11 +41,10 @@ public final class ProxyPorts {
     Map<MemberAddress, Integer> open = proxies.ports();
     membership
         .pods()
-        .forEach(
-            (member, pod) ->
-                pod.filter(_ -> !open.containsKey(member))
-                    .flatMap(this::port)
-                    .ifPresent(port -> proxies.prefer(member, port)));
+        .forEach((member, pod) ->
+            pod.filter(_ -> !open.containsKey(member))
+                .flatMap(this::port)
+                .ifPresent(port -> proxies.prefer(member, port)));
   }
 
   /**
@@ -57,11 +56,10 @@ public final class ProxyPorts {
     Map<MemberAddress, Integer> open = proxies.ports();
     membership
         .pods()
-        .forEach(
-            (member, pod) ->
-                pod.flatMap(this::port)
-                    .filter(port -> !port.equals(open.get(member)))
-                    .ifPresent(port -> isInUse(port, pod.orElseThrow())));
+        .forEach((member, pod) ->
+            pod.flatMap(this::port)
+                .filter(port -> !port.equals(open.get(member)))
+                .ifPresent(port -> isInUse(port, pod.orElseThrow())));
   }
 
   private static void isInUse(int port, String pod) {

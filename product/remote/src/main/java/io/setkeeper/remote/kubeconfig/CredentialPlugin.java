@@ -171,20 +171,18 @@ record CredentialPlugin(Section exec, KubeconfigContext context, Environment env
       Section entry = context.cluster();
       return entry
           .text("certificate-authority-data")
-          .or(
-              () ->
-                  entry
-                      .path("certificate-authority")
-                      .map(
-                          file -> {
-                            try {
-                              return Base64.getEncoder().encodeToString(Files.readAllBytes(file));
-                            } catch (IOException e) {
-                              throw new CommandException(
-                                  "The CA certificate %s can't be read".formatted(file),
-                                  "Correct certificate-authority in " + context.cluster().file());
-                            }
-                          }));
+          .or(() ->
+              entry
+                  .path("certificate-authority")
+                  .map(file -> {
+                    try {
+                      return Base64.getEncoder().encodeToString(Files.readAllBytes(file));
+                    } catch (IOException e) {
+                      throw new CommandException(
+                          "The CA certificate %s can't be read".formatted(file),
+                          "Correct certificate-authority in " + context.cluster().file());
+                    }
+                  }));
     }
   }
 }

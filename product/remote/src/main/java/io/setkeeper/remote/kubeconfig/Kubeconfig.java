@@ -51,13 +51,12 @@ public final class Kubeconfig {
   private static List<Path> usual(Environment environment) {
     return environment
         .get("KUBECONFIG")
-        .map(
-            files ->
-                Arrays.stream(files.split(File.pathSeparator))
-                    .filter(file -> !file.isEmpty())
-                    .distinct()
-                    .map(Path::of)
-                    .toList())
+        .map(files ->
+            Arrays.stream(files.split(File.pathSeparator))
+                .filter(file -> !file.isEmpty())
+                .distinct()
+                .map(Path::of)
+                .toList())
         .orElseGet(() -> List.of(Path.of(environment.get("HOME").orElse(""), ".kube", "config")));
   }
 
@@ -98,11 +97,10 @@ public final class Kubeconfig {
     String name = wanted.or(this::current).orElseThrow(this::noCurrent);
     Section context =
         find("context", name)
-            .orElseThrow(
-                () ->
-                    new CommandException(
-                        "There is no context '%s' in %s".formatted(name, this),
-                        "There are: " + contexts()));
+            .orElseThrow(() ->
+                new CommandException(
+                    "There is no context '%s' in %s".formatted(name, this),
+                    "There are: " + contexts()));
     String cluster = context.text("cluster").orElse("");
     String user = context.text("user").orElse("");
     return checked(
@@ -111,12 +109,11 @@ public final class Kubeconfig {
             context.text("namespace").filter(n -> !n.isBlank()).orElse("default"),
             find("cluster", cluster)
                 .filter(found -> found.text("server").isPresent())
-                .orElseThrow(
-                    () ->
-                        new CommandException(
-                            "Context %s has no API server: there is no server for cluster '%s' in %s"
-                                .formatted(name, cluster, this),
-                            "Specify another context: --context " + contexts())),
+                .orElseThrow(() ->
+                    new CommandException(
+                        "Context %s has no API server: there is no server for cluster '%s' in %s"
+                            .formatted(name, cluster, this),
+                        "Specify another context: --context " + contexts())),
             user,
             find("user", user)
                 .orElseGet(() -> new Section(Json.object(), sources.getFirst().file()))));

@@ -66,16 +66,15 @@ record RetryingHttpClient(HttpClient client, ApiOutage outage) implements HttpCl
       return first;
     }
     CompletableFuture<HttpResponse<T>> result = new CompletableFuture<>();
-    Thread.startVirtualThread(
-        () -> {
-          try {
-            result.complete(untilAnswered(request, first, once));
-          } catch (ExecutionException e) {
-            result.completeExceptionally(Objects.requireNonNullElse(e.getCause(), e));
-          } catch (InterruptedException | IOException | RuntimeException e) {
-            result.completeExceptionally(e);
-          }
-        });
+    Thread.startVirtualThread(() -> {
+      try {
+        result.complete(untilAnswered(request, first, once));
+      } catch (ExecutionException e) {
+        result.completeExceptionally(Objects.requireNonNullElse(e.getCause(), e));
+      } catch (InterruptedException | IOException | RuntimeException e) {
+        result.completeExceptionally(e);
+      }
+    });
     return result;
   }
 
@@ -152,10 +151,9 @@ record RetryingHttpClient(HttpClient client, ApiOutage outage) implements HttpCl
 
   private static JsonNode asStored(ObjectNode sent) {
     Fields.strings(sent, "stringData")
-        .forEach(
-            (key, text) ->
-                Json.with(sent, "data")
-                    .put(key, Base64.getEncoder().encodeToString(text.getBytes(UTF_8))));
+        .forEach((key, text) ->
+            Json.with(sent, "data")
+                .put(key, Base64.getEncoder().encodeToString(text.getBytes(UTF_8))));
     return sent.without("stringData");
   }
 

@@ -31,22 +31,18 @@ class DeploymentSelectorTest {
 
   @Test
   void aSourceWithSidecarsAndAnUnrelatedSetAreOffered() {
-    assertThatThrownBy(
-            () ->
-                chosen(
-                    Optional.empty(),
-                    set("old", SIDECAR, ""),
-                    set("other", "exporter", ""),
-                    JOINING))
+    assertThatThrownBy(() ->
+            chosen(
+                Optional.empty(), set("old", SIDECAR, ""), set("other", "exporter", ""), JOINING))
         .hasMessageContaining("[old, other, shop]");
   }
 
   private static String set(String name, String secondImage, String source) {
     return """
-        {"metadata": {"name": "%s", "namespace": "db", "annotations": {"join.setkeeper.io/source": "%s"}},
-         "spec": {"template": {"spec": {"containers": [
-           {"name": "mongo", "image": "mongo", "command": ["mongod", "--replSet=rs0"]}, {"name": "second", "image": "%s"}]}}}}
-        """
+    {"metadata": {"name": "%s", "namespace": "db", "annotations": {"join.setkeeper.io/source": "%s"}},
+     "spec": {"template": {"spec": {"containers": [
+       {"name": "mongo", "image": "mongo", "command": ["mongod", "--replSet=rs0"]}, {"name": "second", "image": "%s"}]}}}}
+    """
         .formatted(name, source, secondImage);
   }
 

@@ -68,13 +68,13 @@ final class ForwardingServer implements AutoCloseable {
     }
     out.write(
         """
-          HTTP/1.1 101 Switching Protocols\r
-          Upgrade: websocket\r
-          Connection: Upgrade\r
-          Sec-WebSocket-Accept: %s\r
-          Sec-WebSocket-Protocol: v4.channel.k8s.io\r
-          \r
-          """
+        HTTP/1.1 101 Switching Protocols\r
+        Upgrade: websocket\r
+        Connection: Upgrade\r
+        Sec-WebSocket-Accept: %s\r
+        Sec-WebSocket-Protocol: v4.channel.k8s.io\r
+        \r
+        """
             .formatted(accepted(key))
             .getBytes(StandardCharsets.US_ASCII));
     if (requests.getLast().contains("/exec?")) {

@@ -142,11 +142,9 @@ class ForwardsTest {
 
       await()
           .atMost(1, MINUTES)
-          .untilAsserted(
-              () ->
-                  assertThat(
-                          forwards.failure(pod(true), new Mongod.Unknown("no answer", false)).why())
-                      .contains("may not create pods/portforward in namespace shop"));
+          .untilAsserted(() ->
+              assertThat(forwards.failure(pod(true), new Mongod.Unknown("no answer", false)).why())
+                  .contains("may not create pods/portforward in namespace shop"));
       assertThat(forwards.isOpen("db-0")).isFalse();
       assertThat(forwards.bypass().to(pod(true))).contains(new HostPort("10.0.0.7", 27017));
     }

@@ -47,15 +47,13 @@ class ObjectCreationTest {
   @Test
   void aNamespaceAndItsObjectsAreCreatedTogetherOrNotAtAll() {
     // Only a strict request finds the field, and only in a namespace that exists.
-    api.reacting(
-        (request, body) -> {
-          if (request.matches("POST .*/kube-public/.*fieldValidation=Strict")
-              && body.contains("\"date\"")) {
-            api.once(
-                "create configmaps",
-                ApiResponse.failure(400, "BadRequest", "unknown field \"date\""));
-          }
-        });
+    api.reacting((request, body) -> {
+      if (request.matches("POST .*/kube-public/.*fieldValidation=Strict")
+          && body.contains("\"date\"")) {
+        api.once(
+            "create configmaps", ApiResponse.failure(400, "BadRequest", "unknown field \"date\""));
+      }
+    });
     assertThatThrownBy(() -> create(NAMESPACE, SETTINGS.deepCopy().put("date", "green")))
         .hasMessageContaining("configmap/settings in f.yaml can't be created")
         .hasMessageContaining("unknown field \"date\"");

@@ -49,7 +49,8 @@ class ClientCredentialsTest {
     api.with(
         SECRETS + secret,
         """
-        {"metadata": {"name": "%s"}, "stringData": {"username": "%s", "password": "sesame", "database": "%s", "roles": "read"}}"""
+        {"metadata": {"name": "%s"}, "stringData": {"username": "%s", "password": "sesame", "database": "%s", "roles": "read"}}\
+        """
             .formatted(secret, user, database));
   }
 

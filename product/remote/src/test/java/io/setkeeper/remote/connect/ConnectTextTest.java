@@ -23,11 +23,10 @@ class ConnectTextTest {
     NavigableMap<MemberAddress, Optional<String>> pods = new TreeMap<>();
     NavigableMap<MemberAddress, Integer> proxies = new TreeMap<>();
     Arrays.stream(ordinals)
-        .forEach(
-            ordinal -> {
-              pods.put(member(ordinal), Optional.of("mongo-" + ordinal));
-              proxies.put(member(ordinal), 27217 + ordinal);
-            });
+        .forEach(ordinal -> {
+          pods.put(member(ordinal), Optional.of("mongo-" + ordinal));
+          proxies.put(member(ordinal), 27217 + ordinal);
+        });
     return new ProxiesSnapshot(
         Optional.of(new Membership("rs0", pods, primary.map(ConnectTextTest::member))),
         proxies,

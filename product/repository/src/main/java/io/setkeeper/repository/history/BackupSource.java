@@ -76,10 +76,8 @@ public final class BackupSource {
     Optional<String> own = seen.self().flatMap(BackupSource::withoutOrdinal);
     return member ->
         member.id() != seen.selfId()
-            && own.flatMap(
-                    ours ->
-                        withoutOrdinal(member)
-                            .map(it -> !it.startsWith(ours) && !ours.startsWith(it)))
+            && own.flatMap(ours ->
+                    withoutOrdinal(member).map(it -> !it.startsWith(ours) && !ours.startsWith(it)))
                 .orElse(!member.voting());
   }
 

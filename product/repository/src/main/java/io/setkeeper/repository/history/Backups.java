@@ -256,10 +256,9 @@ public record Backups(
     ServiceTimes service = new ServiceTimes(this);
     List<Window> clear = clearWindows();
     return sets().stream()
-        .flatMap(
-            set ->
-                Window.without(only(set).windows(), clear).stream()
-                    .map(it -> new UnclearTime(set, it, service.rivals(set, it))))
+        .flatMap(set ->
+            Window.without(only(set).windows(), clear).stream()
+                .map(it -> new UnclearTime(set, it, service.rivals(set, it))))
         .sorted(Comparator.comparingLong(it -> it.seconds().from()))
         .toList();
   }

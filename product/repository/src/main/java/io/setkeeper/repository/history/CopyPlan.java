@@ -96,11 +96,10 @@ public record CopyPlan(
               backups.restoreTests().stream().map(Verification::id),
               data)
           .flatMap(Function.identity())
-          .filter(
-              id ->
-                  first.contents.containsKey(id)
-                      && !expired.contains(id)
-                      && !present.contains(first.contents.get(id)))
+          .filter(id ->
+              first.contents.containsKey(id)
+                  && !expired.contains(id)
+                  && !present.contains(first.contents.get(id)))
           .forEach(ids::add);
     }
     return ids;

@@ -90,10 +90,8 @@ public final class DueBackup {
     }
     return time.target()
         .filter(target -> replay * 4 >= target.minus(time.withoutOplog()).toSeconds() * 3)
-        .map(
-            target ->
-                "a restore would take about %s, and the target is %s"
-                    .formatted(
-                        DurationText.rounded(time.estimate()), DurationText.rounded(target)));
+        .map(target ->
+            "a restore would take about %s, and the target is %s"
+                .formatted(DurationText.rounded(time.estimate()), DurationText.rounded(target)));
   }
 }

@@ -52,11 +52,10 @@ record Expiry(Backups own, long begin, Retention retention, ZoneId zone, boolean
     Set<BaseBackup> older =
         chosen(own.copies().stream().filter(copy -> ownSecond(archive, copy).isPresent()).toList());
     Set<OplogSegment> staying = new HashSet<>();
-    older.forEach(
-        copy ->
-            kept(archive, copy, zone, isSharded)
-                .map(RecoveryPlan::segments)
-                .ifPresent(staying::addAll));
+    older.forEach(copy ->
+        kept(archive, copy, zone, isSharded)
+            .map(RecoveryPlan::segments)
+            .ifPresent(staying::addAll));
     List<OplogSegment> needed = archive.needed();
     needed.stream().filter(segment -> !isOld(segment, first)).forEach(staying::add);
     needed.reversed().stream().limit(1).forEach(staying::add);

@@ -34,15 +34,13 @@ public final class RecoveryEstimate {
         .newest(set)
         .filter(base -> base.bytes() > 0)
         .flatMap(base -> backups.plan(base, Limit.at(backups.reach(base))))
-        .map(
-            plan -> {
-              Duration base =
-                  PODS.plus(PROCESSES).plus(rates.data(plan).multipliedBy(membersPerNode));
-              return new RecoveryTime(
-                  base.plus(rates.replay(plan).multipliedBy(membersPerNode)),
-                  base,
-                  target.given(base),
-                  rates.areMeasuredFor(plan));
-            });
+        .map(plan -> {
+          Duration base = PODS.plus(PROCESSES).plus(rates.data(plan).multipliedBy(membersPerNode));
+          return new RecoveryTime(
+              base.plus(rates.replay(plan).multipliedBy(membersPerNode)),
+              base,
+              target.given(base),
+              rates.areMeasuredFor(plan));
+        });
   }
 }

@@ -99,11 +99,10 @@ public record PullState(
                     .append("refused", array(acknowledged.refused, BsonString::new)))
             .append("checked", time(checked))
             .append("damage", new BsonString(damage));
-    suspicion.ifPresent(
-        it ->
-            json.append(
-                "suspicion",
-                new BsonDocument("seen", time(it.seen)).append("what", new BsonString(it.what))));
+    suspicion.ifPresent(it ->
+        json.append(
+            "suspicion",
+            new BsonDocument("seen", time(it.seen)).append("what", new BsonString(it.what))));
     kept.ifPresent(it -> json.append("kept", new BsonString(it.toString())));
     return json;
   }

@@ -64,11 +64,10 @@ record ReceiptExpiry(
               chosen(own, kept.weekly(), Period.ofWeeks(1), day -> day.with(DayOfWeek.MONDAY)),
               chosen(own, kept.monthly(), Period.ofMonths(1), day -> day.withDayOfMonth(1)))
           .flatMap(List::stream)
-          .forEach(
-              plan -> {
-                released.remove(plan.copy().id());
-                plan.segments().forEach(it -> released.remove(it.id()));
-              });
+          .forEach(plan -> {
+            released.remove(plan.copy().id());
+            plan.segments().forEach(it -> released.remove(it.id()));
+          });
     }
     List<Long> cutoffs =
         Stream.concat(

@@ -73,12 +73,11 @@ public record SourceCheck(
         signs.add("it has lost backups of %s %s".formatted(stored.of(), words(lost)));
       }
     }
-    refused.forEach(
-        (id, why) -> {
-          if (!state.acknowledged().refused().contains(id)) {
-            signs.add("its snapshot %.8s %s".formatted(id, why));
-          }
-        });
+    refused.forEach((id, why) -> {
+      if (!state.acknowledged().refused().contains(id)) {
+        signs.add("its snapshot %.8s %s".formatted(id, why));
+      }
+    });
     if (signs.isEmpty()) {
       return Optional.empty();
     }
@@ -150,18 +149,17 @@ public record SourceCheck(
     }
     boolean anyRuns = ends.values().stream().anyMatch(it -> it.plus(SILENCE).isAfter(now));
     List<String> stopped = new ArrayList<>();
-    ends.forEach(
-        (of, end) -> {
-          Instant silent = end.plus(SILENCE);
-          boolean counts = mustRun.getOrDefault(of, silent.isAfter(state.acknowledged().at()));
-          Instant copied =
-              Instant.ofEpochSecond(source.of(of).backups().copies().getLast().at().seconds());
-          if (!silent.isAfter(now) && (counts || !anyRuns)) {
-            stopped.add("the backups of %s end at %s".formatted(of, end));
-          } else if (silent.isAfter(now) && copied.plus(WITHOUT_BASE_BACKUP).isBefore(now)) {
-            stopped.add("the last base backup of %s is from %s".formatted(of, copied));
-          }
-        });
+    ends.forEach((of, end) -> {
+      Instant silent = end.plus(SILENCE);
+      boolean counts = mustRun.getOrDefault(of, silent.isAfter(state.acknowledged().at()));
+      Instant copied =
+          Instant.ofEpochSecond(source.of(of).backups().copies().getLast().at().seconds());
+      if (!silent.isAfter(now) && (counts || !anyRuns)) {
+        stopped.add("the backups of %s end at %s".formatted(of, end));
+      } else if (silent.isAfter(now) && copied.plus(WITHOUT_BASE_BACKUP).isBefore(now)) {
+        stopped.add("the last base backup of %s is from %s".formatted(of, copied));
+      }
+    });
     return stopped.stream().limit(MOST_NAMED).toList();
   }
 

@@ -211,11 +211,9 @@ final class EventFinder {
     hold(new OplogEvent(EventType.DROP_DATABASE, database + ".*", first, at, count, "", origin));
     drops.stream()
         .filter(it -> it.type() == EventType.DROP_TIME_SERIES)
-        .forEach(
-            it ->
-                hold(
-                    new OplogEvent(
-                        it.type(), it.namespace(), first, at, it.count(), "", it.origin())));
+        .forEach(it ->
+            hold(
+                new OplogEvent(it.type(), it.namespace(), first, at, it.count(), "", it.origin())));
   }
 
   private void rename(BsonDocument command, long count, Origin origin) {
@@ -228,11 +226,8 @@ final class EventFinder {
       hold(event(EventType.RENAME, from, 0, to, origin));
     } else if (isTimeSeries) {
       source(from)
-          .ifPresent(
-              _ ->
-                  hold(
-                      event(
-                          EventType.DROP_TIME_SERIES, Namespaces.visible(to), count, "", origin)));
+          .ifPresent(_ ->
+              hold(event(EventType.DROP_TIME_SERIES, Namespaces.visible(to), count, "", origin)));
     } else {
       source(from).ifPresent(by -> hold(event(EventType.REPLACE, to, count, by, origin)));
     }
@@ -259,20 +254,18 @@ final class EventFinder {
         Stream.of(text(id, "namespace"), text(state, "to"))
             .filter(it -> !it.isEmpty())
             .map(it -> it.contains(".") ? Namespaces.visible(it) : it + ".*")
-            .map(
-                it ->
-                    event(EventType.COORDINATOR, it, 0, text(id, "operationType"), Origin.CLUSTER))
+            .map(it ->
+                event(EventType.COORDINATOR, it, 0, text(id, "operationType"), Origin.CLUSTER))
             .toList());
   }
 
   private void endCoordinator(String id, BsonTimestamp end) {
     coordinators
         .getOrDefault(id, List.of())
-        .forEach(
-            it ->
-                hold(
-                    new OplogEvent(
-                        it.type(), it.namespace(), it.first(), end, 0, it.detail(), it.origin())));
+        .forEach(it ->
+            hold(
+                new OplogEvent(
+                    it.type(), it.namespace(), it.first(), end, 0, it.detail(), it.origin())));
     coordinators.remove(id);
   }
 

@@ -111,10 +111,9 @@ public record KeyRequest(Action action, boolean isSecond, String password, List<
     List<String> others =
         new Inventory(new Repository(variables.all(), "", directory).withoutLocks())
             .list().stream()
-                .filter(
-                    it ->
-                        it.backups().segments().stream()
-                            .anyMatch(segment -> segment.to().seconds() > lately))
+                .filter(it ->
+                    it.backups().segments().stream()
+                        .anyMatch(segment -> segment.to().seconds() > lately))
                 .map(StoredSet::of)
                 .filter(of -> !users.isEmpty() && !users.contains(of))
                 .toList();

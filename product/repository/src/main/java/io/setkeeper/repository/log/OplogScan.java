@@ -194,11 +194,10 @@ public final class OplogScan {
     return new Dump(
         segment,
         turn,
-        threads.submit(
-            () -> {
-              repository.contents().dump(segment.id(), reader);
-              return segment;
-            }));
+        threads.submit(() -> {
+          repository.contents().dump(segment.id(), reader);
+          return segment;
+        }));
   }
 
   /**

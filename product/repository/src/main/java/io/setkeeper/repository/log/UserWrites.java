@@ -34,12 +34,11 @@ public final class UserWrites {
             tar -> {
               found.clear();
               new SegmentStream(tar)
-                  .read(
-                      entry -> {
-                        if (entry.timestamp().compareTo(last) > 0) {
-                          add(entry, found);
-                        }
-                      });
+                  .read(entry -> {
+                    if (entry.timestamp().compareTo(last) > 0) {
+                      add(entry, found);
+                    }
+                  });
             });
     return found;
   }

@@ -160,15 +160,14 @@ final class WriteCounter {
     if (ended != null && !entry.has("abortTransaction")) {
       ended
           .counts()
-          .forEach(
-              (writes, count) ->
-                  count(
-                      writes,
-                      !entry.hasTxnNumber() || count >= minimum,
-                      ended.first(),
-                      entry.timestamp(),
-                      now,
-                      count));
+          .forEach((writes, count) ->
+              count(
+                  writes,
+                  !entry.hasTxnNumber() || count >= minimum,
+                  ended.first(),
+                  entry.timestamp(),
+                  now,
+                  count));
     }
   }
 

@@ -97,10 +97,8 @@ public record ReportText(Instant now, ZoneId zone) {
             report
                 .progress()
                 .pause()
-                .map(
-                    it ->
-                        "The last base backup paused the writes for %d ms."
-                            .formatted(it.toMillis())),
+                .map(it ->
+                    "The last base backup paused the writes for %d ms.".formatted(it.toMillis())),
             Optional.of(report.progress().fallback())
                 .filter(it -> !it.isEmpty())
                 .map("The last base backup fell back to %s."::formatted),
@@ -117,18 +115,15 @@ public record ReportText(Instant now, ZoneId zone) {
     String state =
         second
             .window()
-            .map(
-                own ->
-                    report
-                        .window()
-                        .map(first -> first.to() - own.to())
-                        .map(
-                            lag ->
-                                lag > 0
-                                    ? DurationText.exact(Duration.ofSeconds(lag))
-                                        + " behind the first"
-                                    : "as recent as the first")
-                        .orElse("restorable to " + Instant.ofEpochSecond(own.to())))
+            .map(own ->
+                report
+                    .window()
+                    .map(first -> first.to() - own.to())
+                    .map(lag ->
+                        lag > 0
+                            ? DurationText.exact(Duration.ofSeconds(lag)) + " behind the first"
+                            : "as recent as the first")
+                    .orElse("restorable to " + Instant.ofEpochSecond(own.to())))
             .orElse("nothing is restorable yet");
     return "Second repository %s: %s%s."
         .formatted(
@@ -161,9 +156,8 @@ public record ReportText(Instant now, ZoneId zone) {
             set,
             report
                 .window()
-                .map(
-                    it ->
-                        "It is backed up " + seconds(it) + "." + restoreTest(report) + gap(report))
+                .map(it ->
+                    "It is backed up " + seconds(it) + "." + restoreTest(report) + gap(report))
                 .orElse("It has no complete backup yet."),
             trouble(report));
   }
@@ -220,15 +214,12 @@ public record ReportText(Instant now, ZoneId zone) {
         report.progress().awaited().map(it -> " A restore test is due: %s.".formatted(it.state()));
     return report
         .restoreTest()
-        .map(
-            restoreTest ->
-                " Last restore test: %s, in %s, %s."
-                    .formatted(
-                        words(restoreTest.ended()),
-                        DurationText.exact(restoreTest.took()),
-                        restoreTest.fault().isEmpty()
-                            ? "identical"
-                            : "FAILED: " + restoreTest.fault()))
+        .map(restoreTest ->
+            " Last restore test: %s, in %s, %s."
+                .formatted(
+                    words(restoreTest.ended()),
+                    DurationText.exact(restoreTest.took()),
+                    restoreTest.fault().isEmpty() ? "identical" : "FAILED: " + restoreTest.fault()))
         .map(it -> it + awaited.orElse(""))
         .or(() -> awaited)
         .orElse(" No restore test yet: it runs after the second base backup.");
@@ -244,11 +235,10 @@ public record ReportText(Instant now, ZoneId zone) {
     return soFar
         + total
             .map(it -> it.minus(passed))
-            .map(
-                left ->
-                    left.isPositive()
-                        ? "About %s left".formatted(DurationText.rounded(left))
-                        : "The restore is taking longer than estimated")
+            .map(left ->
+                left.isPositive()
+                    ? "About %s left".formatted(DurationText.rounded(left))
+                    : "The restore is taking longer than estimated")
             .orElse("The remaining time is unknown");
   }
 
@@ -257,10 +247,9 @@ public record ReportText(Instant now, ZoneId zone) {
     String named =
         sets.reversed().stream()
             .limit(MOST_EARLIER)
-            .map(
-                set ->
-                    " The earlier replica set %s can be restored %s."
-                        .formatted(set.id(), words(set.seconds())))
+            .map(set ->
+                " The earlier replica set %s can be restored %s."
+                    .formatted(set.id(), words(set.seconds())))
             .collect(Collectors.joining());
     int more = sets.size() - MOST_EARLIER;
     return more > 0 ? "%s The JSON output of status lists %d more.".formatted(named, more) : named;
@@ -276,10 +265,8 @@ public record ReportText(Instant now, ZoneId zone) {
         .findFirst()
         .filter(
             before -> report.earlier().stream().noneMatch(set -> set.seconds().to() == before.to()))
-        .map(
-            before ->
-                " The archive has a gap after %s."
-                    .formatted(words(Instant.ofEpochSecond(before.to()))))
+        .map(before ->
+            " The archive has a gap after %s.".formatted(words(Instant.ofEpochSecond(before.to()))))
         .orElse("");
   }
 

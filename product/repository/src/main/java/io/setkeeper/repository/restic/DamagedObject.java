@@ -25,12 +25,8 @@ record DamagedObject(Type type, String id) {
   /** Reads restic's standard error. */
   static List<DamagedObject> in(String errors) {
     return Stream.of(Type.values())
-        .flatMap(
-            type ->
-                type.pattern
-                    .matcher(errors)
-                    .results()
-                    .map(it -> new DamagedObject(type, it.group(1))))
+        .flatMap(type ->
+            type.pattern.matcher(errors).results().map(it -> new DamagedObject(type, it.group(1))))
         .distinct()
         .toList();
   }

@@ -160,13 +160,10 @@ public final class IntegrityCheck {
         users.addAll(find("--tree", trees));
         // restic 0.14 does not find the root of a snapshot.
         users.addAll(
-            snapshots(
-                it ->
-                    Optional.of(id(it))
-                        .filter(
-                            _ ->
-                                trees.stream()
-                                    .anyMatch(it.getString("tree").getValue()::startsWith))));
+            snapshots(it ->
+                Optional.of(id(it))
+                    .filter(_ ->
+                        trees.stream().anyMatch(it.getString("tree").getValue()::startsWith))));
       }
       return describe(cause, users, new Inventory(repository).list());
     } catch (BackupFailure e) {
@@ -214,11 +211,10 @@ public final class IntegrityCheck {
   }
 
   private List<String> states(Function<BsonDocument, String> field) throws InterruptedException {
-    return snapshots(
-        it ->
-            Optional.of(it)
-                .filter(_ -> Snapshots.tagsOf(it).contains(OWNER + repository.of()))
-                .map(field));
+    return snapshots(it ->
+        Optional.of(it)
+            .filter(_ -> Snapshots.tagsOf(it).contains(OWNER + repository.of()))
+            .map(field));
   }
 
   <T> List<T> snapshots(Function<BsonDocument, Optional<T>> select) throws InterruptedException {

@@ -205,13 +205,12 @@ public record Inventory(Repository repository) {
           }
         });
     return found.entrySet().stream()
-        .map(
-            it ->
-                new StoredSet(
-                    it.getKey(),
-                    it.getValue().listing().backups(),
-                    it.getValue().descriptions(),
-                    List.copyOf(it.getValue().topologies().values())))
+        .map(it ->
+            new StoredSet(
+                it.getKey(),
+                it.getValue().listing().backups(),
+                it.getValue().descriptions(),
+                List.copyOf(it.getValue().topologies().values())))
         .toList();
   }
 
@@ -230,15 +229,14 @@ public record Inventory(Repository repository) {
     return tag(snapshot, DESCRIPTION)
         .map(PARTS::matcher)
         .filter(Matcher::matches)
-        .map(
-            parts ->
-                new Description(
-                    id(snapshot),
-                    tag(snapshot, "set=").orElse(""),
-                    Long.parseLong(parts.group(1)),
-                    Long.parseLong(parts.group(2)),
-                    parts.group(3),
-                    tag(snapshot, RELEASE).flatMap(MongoVersion::parse)));
+        .map(parts ->
+            new Description(
+                id(snapshot),
+                tag(snapshot, "set=").orElse(""),
+                Long.parseLong(parts.group(1)),
+                Long.parseLong(parts.group(2)),
+                parts.group(3),
+                tag(snapshot, RELEASE).flatMap(MongoVersion::parse)));
   }
 
   private static Optional<String> tag(BsonDocument snapshot, String name) {

@@ -134,11 +134,10 @@ public final class PendingUpload {
   /** Whether it has each of these files, with at least so many bytes. */
   public boolean has(Map<String, Long> sizes) {
     return sizes.entrySet().stream()
-        .allMatch(
-            wanted -> {
-              File file = files.get(wanted.getKey());
-              return file != null && file.bytes() >= wanted.getValue();
-            });
+        .allMatch(wanted -> {
+          File file = files.get(wanted.getKey());
+          return file != null && file.bytes() >= wanted.getValue();
+        });
   }
 
   /**

@@ -76,10 +76,9 @@ public record RepositoryVariables(Map<String, String> all) {
     Map<String, String> other = matching("(?!" + prefix + ").*");
     other
         .keySet()
-        .removeIf(
-            it ->
-                it.matches(String.join("|", OF_REPOSITORY, OF_TLS, OF_STORAGE, OPTIONS))
-                    && !it.matches(OF_IDENTITY));
+        .removeIf(it ->
+            it.matches(String.join("|", OF_REPOSITORY, OF_TLS, OF_STORAGE, OPTIONS))
+                && !it.matches(OF_IDENTITY));
     matching(prefix + ".+")
         .forEach((name, value) -> other.put(name.substring(prefix.length()), value));
     return new RepositoryVariables(other);
@@ -132,12 +131,11 @@ public record RepositoryVariables(Map<String, String> all) {
         kind().equals(other.kind()) || address().isEmpty() || other.address().isEmpty();
     return differences(other).stream()
         .filter(it -> !it.equals(REGION) && !it.equals(STS_REGION))
-        .noneMatch(
-            it ->
-                it.matches(OF_TLS)
-                    || it.matches(OF_PROXY)
-                    || (it.matches(OF_STORAGE)
-                        && (isSameKind || (all.containsKey(it) && other.all.containsKey(it)))));
+        .noneMatch(it ->
+            it.matches(OF_TLS)
+                || it.matches(OF_PROXY)
+                || (it.matches(OF_STORAGE)
+                    && (isSameKind || (all.containsKey(it) && other.all.containsKey(it)))));
   }
 
   /** The environment of a command that writes to this repository, and reads another. */

@@ -62,12 +62,11 @@ final class ResticRun {
 
   /** Waits for the end, while a reader takes the output. */
   <T> Result<T> stream(Output<T> reader) throws InterruptedException {
-    return await(
-        () -> {
-          T value = reader.read(new Watched());
-          process.getInputStream().transferTo(OutputStream.nullOutputStream());
-          return value;
-        });
+    return await(() -> {
+      T value = reader.read(new Watched());
+      process.getInputStream().transferTo(OutputStream.nullOutputStream());
+      return value;
+    });
   }
 
   private <T> Result<T> await(Callable<T> reader) throws InterruptedException {

@@ -78,11 +78,10 @@ record ResticVariables(Map<String, String> all) {
     return OPTIONS.keySet().stream()
         .filter(this::isSet)
         .sorted()
-        .flatMap(
-            name ->
-                Stream.of(all.getOrDefault(name, "").split(",", -1))
-                    .filter(file -> !file.isEmpty())
-                    .map(file -> OPTIONS.get(name) + "=" + Path.of(file).toAbsolutePath()))
+        .flatMap(name ->
+            Stream.of(all.getOrDefault(name, "").split(",", -1))
+                .filter(file -> !file.isEmpty())
+                .map(file -> OPTIONS.get(name) + "=" + Path.of(file).toAbsolutePath()))
         .toList();
   }
 

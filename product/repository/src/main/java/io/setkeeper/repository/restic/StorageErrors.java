@@ -158,10 +158,9 @@ final class StorageErrors {
   static String oneLine(String errors) {
     return AZURE_ANSWER
         .matcher(errors)
-        .replaceAll(
-            answer -> {
-              Matcher header = AZURE_HEADER.matcher(answer.group(4));
-              return ": $1 $2 ($3%s)".formatted(header.find() ? " for " + header.group(1) : "");
-            });
+        .replaceAll(answer -> {
+          Matcher header = AZURE_HEADER.matcher(answer.group(4));
+          return ": $1 $2 ($3%s)".formatted(header.find() ? " for " + header.group(1) : "");
+        });
   }
 }

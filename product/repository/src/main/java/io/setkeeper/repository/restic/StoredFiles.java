@@ -151,13 +151,12 @@ public record StoredFiles(Repository repository) {
     List<StoredTree> all =
         repository
             .integrity()
-            .snapshots(
-                it ->
-                    Optional.of(
-                        new StoredTree(
-                            Inventory.id(it),
-                            Snapshots.tag(Snapshots.tagsOf(it), Snapshots.of("")),
-                            it.getString("tree").getValue().substring(0, 8))));
+            .snapshots(it ->
+                Optional.of(
+                    new StoredTree(
+                        Inventory.id(it),
+                        Snapshots.tag(Snapshots.tagsOf(it), Snapshots.of("")),
+                        it.getString("tree").getValue().substring(0, 8))));
     Set<String> inner = new HashSet<>(trees);
     all.forEach(it -> inner.remove(it.root));
     Set<String> withInner = Set.copyOf(repository.integrity().find("--tree", List.copyOf(inner)));

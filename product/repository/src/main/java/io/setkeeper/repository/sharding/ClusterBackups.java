@@ -117,10 +117,9 @@ public record ClusterBackups(String config, Topology topology, Map<String, Saved
         + topology.shards().stream()
             .filter(it -> topology.shardsAt(at).isEmpty() && has(windowsOf(it), at))
             .findFirst()
-            .map(
-                it ->
-                    ". For the replica set before it became a shard, add: statefulset/%s --from REPOSITORY"
-                        .formatted(it.statefulSet()))
+            .map(it ->
+                ". For the replica set before it became a shard, add: statefulset/%s --from REPOSITORY"
+                    .formatted(it.statefulSet()))
             .orElse("");
   }
 
@@ -154,14 +153,11 @@ public record ClusterBackups(String config, Topology topology, Map<String, Saved
   public Optional<RestoreTestResult> restoreTest() {
     Optional<RestoreTestResult> failed =
         present()
-            .flatMap(
-                name ->
-                    saved(name).restoreTest().stream()
-                        .filter(it -> !it.fault().isEmpty())
-                        .map(
-                            it ->
-                                new RestoreTestResult(
-                                    it.ended(), it.took(), name + ": " + it.fault())))
+            .flatMap(name ->
+                saved(name).restoreTest().stream()
+                    .filter(it -> !it.fault().isEmpty())
+                    .map(it ->
+                        new RestoreTestResult(it.ended(), it.took(), name + ": " + it.fault())))
             .findFirst();
     return failed.isPresent() || !unverified().isEmpty()
         ? failed
@@ -190,12 +186,11 @@ public record ClusterBackups(String config, Topology topology, Map<String, Saved
             text.words(windows.getLast()),
             trouble.map(", but not to a later time: "::concat).orElse(""),
             restoreTest()
-                .map(
-                    it ->
-                        it.fault().isEmpty()
-                            ? "The last restore test of every replica set found identical data; the oldest ran "
-                                + text.words(it.ended())
-                            : "A restore test FAILED: " + it.fault())
+                .map(it ->
+                    it.fault().isEmpty()
+                        ? "The last restore test of every replica set found identical data; the oldest ran "
+                            + text.words(it.ended())
+                        : "A restore test FAILED: " + it.fault())
                 .orElseGet(this::whyUnverified));
   }
 

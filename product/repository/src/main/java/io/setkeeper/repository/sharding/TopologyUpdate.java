@@ -69,11 +69,10 @@ public record TopologyUpdate(Topology before) {
 
   private List<Change> changes(Optional<String> now, Window since) {
     List<Change> changes = new ArrayList<>(before.changes());
-    changes.replaceAll(
-        it ->
-            isOpen(it) && !now.equals(Optional.of(it.what()))
-                ? new Change(new Window(it.seconds().from(), since.to()), it.what())
-                : it);
+    changes.replaceAll(it ->
+        isOpen(it) && !now.equals(Optional.of(it.what()))
+            ? new Change(new Window(it.seconds().from(), since.to()), it.what())
+            : it);
     if (now.isPresent() && changes.stream().noneMatch(TopologyUpdate::isOpen)) {
       changes.add(new Change(new Window(since.from(), Topology.OPEN), now.get()));
     }
@@ -105,14 +104,12 @@ public record TopologyUpdate(Topology before) {
   /** Whether it has the history of the shards in an earlier topology, and so may replace that. */
   public boolean includes(Topology earlier) {
     return earlier.shards().stream()
-        .allMatch(
-            old ->
-                before.shards().stream()
-                    .anyMatch(
-                        it ->
-                            overlap(it, old)
-                                && it.member().from() <= old.member().from()
-                                && (it.hasLeft() || !old.hasLeft())));
+        .allMatch(old ->
+            before.shards().stream()
+                .anyMatch(it ->
+                    overlap(it, old)
+                        && it.member().from() <= old.member().from()
+                        && (it.hasLeft() || !old.hasLeft())));
   }
 
   /**
@@ -171,17 +168,15 @@ public record TopologyUpdate(Topology before) {
 
   private Topology withSaved(Function<Shard, List<Window>> windows) {
     List<Shard> shards = new ArrayList<>(before.shards());
-    shards.replaceAll(
-        it ->
-            it.hasLeft()
-                ? new Shard(
-                    it.set(),
-                    it.statefulSet(),
-                    it.member(),
-                    Window.without(
-                        windows.apply(it),
-                        List.of(new Window(it.member().to() + 1, Topology.OPEN))))
-                : it);
+    shards.replaceAll(it ->
+        it.hasLeft()
+            ? new Shard(
+                it.set(),
+                it.statefulSet(),
+                it.member(),
+                Window.without(
+                    windows.apply(it), List.of(new Window(it.member().to() + 1, Topology.OPEN))))
+            : it);
     return new Topology(before.cluster(), shards, before.changes());
   }
 }

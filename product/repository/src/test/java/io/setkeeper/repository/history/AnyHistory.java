@@ -45,11 +45,10 @@ record AnyHistory(List<Integer> copies, List<Range> segments) {
     List<BaseBackup> saved = new ArrayList<>();
     copies.forEach(at -> saved.add(new BaseBackup("copy-" + saved.size(), SET, position(at))));
     List<OplogSegment> archived = new ArrayList<>();
-    segments.forEach(
-        range ->
-            archived.add(
-                new OplogSegment(
-                    "oplog-" + archived.size(), SET, position(range.from), position(range.to))));
+    segments.forEach(range ->
+        archived.add(
+            new OplogSegment(
+                "oplog-" + archived.size(), SET, position(range.from), position(range.to))));
     return new Backups(saved, archived);
   }
 

@@ -131,21 +131,20 @@ class BackupSourceTest {
               List<Seen> set = new ArrayList<>(any.list(0, 6, BackupSourceTest::other));
               set.addFirst(PRIMARY);
               source(set.toArray(Seen[]::new))
-                  .ifPresent(
-                      chosen -> {
-                        long voters = set.stream().filter(seen -> seen.votes() == 1).count();
-                        any.count(set.get(chosen).votes() == 1 ? "a voter" : "no voter");
-                        set.remove((int) chosen);
-                        long left =
-                            set.stream()
-                                .filter(seen -> seen.votes() == 1 && seen.state().readable())
-                                .count();
-                        assertThat(chosen).isPositive();
-                        assertThat(
-                                left > voters / 2
-                                    || set.stream().filter(s -> s.votes() == 1).count() == voters)
-                            .isTrue();
-                      });
+                  .ifPresent(chosen -> {
+                    long voters = set.stream().filter(seen -> seen.votes() == 1).count();
+                    any.count(set.get(chosen).votes() == 1 ? "a voter" : "no voter");
+                    set.remove((int) chosen);
+                    long left =
+                        set.stream()
+                            .filter(seen -> seen.votes() == 1 && seen.state().readable())
+                            .count();
+                    assertThat(chosen).isPositive();
+                    assertThat(
+                            left > voters / 2
+                                || set.stream().filter(s -> s.votes() == 1).count() == voters)
+                        .isTrue();
+                  });
             })
         .requireMoreThan(50, "a voter", "no voter");
   }

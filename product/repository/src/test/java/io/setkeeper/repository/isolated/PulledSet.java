@@ -95,16 +95,10 @@ final class PulledSet {
     List<Description> descriptions = new ArrayList<>(own.descriptions());
     arrived
         .descriptions()
-        .forEach(
-            it ->
-                descriptions.add(
-                    new Description(
-                        COPY + it.id(),
-                        it.set(),
-                        it.since(),
-                        it.saved(),
-                        it.digest(),
-                        it.release())));
+        .forEach(it ->
+            descriptions.add(
+                new Description(
+                    COPY + it.id(), it.set(), it.since(), it.saved(), it.digest(), it.release())));
     Backups copies =
         new Backups(
             arrived.backups().copies().stream()
@@ -154,13 +148,12 @@ final class PulledSet {
     return new CopyPlan.Side(
         List.of(sets),
         Stream.of(sets)
-            .flatMap(
-                it ->
-                    Stream.of(
-                            it.backups().ids(),
-                            it.descriptions().stream().map(Description::id).toList(),
-                            it.topologies())
-                        .flatMap(List::stream))
+            .flatMap(it ->
+                Stream.of(
+                        it.backups().ids(),
+                        it.descriptions().stream().map(Description::id).toList(),
+                        it.topologies())
+                    .flatMap(List::stream))
             .collect(
                 Collectors.toMap(
                     id -> id, id -> new CopyPlan.Content(id.replace(COPY, ""), 1), (a, _) -> a)));

@@ -116,11 +116,10 @@ class EventFinderTest {
     assertThat(found())
         .filteredOn(it -> !it.first().equals(began))
         .singleElement()
-        .satisfies(
-            it -> {
-              assertThat(start.getInc() - it.first().getInc()).isBetween(0, 5);
-              assertThat(it.count()).isBetween(500L, 510L);
-            });
+        .satisfies(it -> {
+          assertThat(start.getInc() - it.first().getInc()).isBetween(0, 5);
+          assertThat(it.count()).isBetween(500L, 510L);
+        });
   }
 
   @Test

@@ -26,16 +26,13 @@ class SourceListingTest {
   private static InputStream json(List<String> snapshots) {
     String json =
         IntStream.range(0, snapshots.size())
-            .mapToObj(
-                it ->
-                    new BsonDocument("id", new BsonString(String.valueOf(it)))
-                        .append(
-                            "tags",
-                            new BsonArray(
-                                Stream.of(snapshots.get(it).split(" "))
-                                    .map(BsonString::new)
-                                    .toList()))
-                        .toJson())
+            .mapToObj(it ->
+                new BsonDocument("id", new BsonString(String.valueOf(it)))
+                    .append(
+                        "tags",
+                        new BsonArray(
+                            Stream.of(snapshots.get(it).split(" ")).map(BsonString::new).toList()))
+                    .toJson())
             .collect(Collectors.joining(",", "[", "]"));
     return new ByteArrayInputStream(json.getBytes(StandardCharsets.UTF_8));
   }

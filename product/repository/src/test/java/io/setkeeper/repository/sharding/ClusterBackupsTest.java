@@ -46,10 +46,9 @@ class ClusterBackupsTest {
   void everyOtherSecondHasAnObstacle() {
     List<Window> windows = backups().windows();
     assertThat(LongStream.range(0, 1100))
-        .allMatch(
-            second ->
-                backups().obstacle(second).isEmpty()
-                    == windows.stream().anyMatch(it -> it.has(second)));
+        .allMatch(second ->
+            backups().obstacle(second).isEmpty()
+                == windows.stream().anyMatch(it -> it.has(second)));
     assertThat(backups().obstacle(210)).contains("the backups of b do not cover the target time");
   }
 

@@ -68,10 +68,9 @@ public record CollectionRequest(
 
   private static CollectionName name(String option, String text) {
     return CollectionName.parse(text)
-        .orElseThrow(
-            () ->
-                new CommandException(
-                    "%s '%s' is not a valid collection name".formatted(option, text),
-                    "Use DATABASE.COLLECTION, such as shop.orders, or 'shop.*' for a whole database"));
+        .orElseThrow(() ->
+            new CommandException(
+                "%s '%s' is not a valid collection name".formatted(option, text),
+                "Use DATABASE.COLLECTION, such as shop.orders, or 'shop.*' for a whole database"));
   }
 }

@@ -126,11 +126,10 @@ record WorkerManifests(
     RestoreResources.raise(pod, mongod);
     request
         .backupImage()
-        .ifPresent(
-            image ->
-                pod.initContainers().items().stream()
-                    .filter(BackupContainer::installsProgram)
-                    .forEach(it -> it.put("image", image)));
+        .ifPresent(image ->
+            pod.initContainers().items().stream()
+                .filter(BackupContainer::installsProgram)
+                .forEach(it -> it.put("image", image)));
   }
 
   /** The labels or annotations of a cloud identity and of a service mesh. */

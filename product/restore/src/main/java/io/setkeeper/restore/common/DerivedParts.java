@@ -51,20 +51,18 @@ public record DerivedParts(String cluster, Original model) {
             && new PodReferences(pod.spec()).required().allMatch(this::isAvailable);
     return canStart
         ? Optional.of(part(_ -> described))
-            .map(
-                it ->
-                    new Original(it.set(), described, it.around()).with(it.around(), it.related()))
+            .map(it ->
+                new Original(it.set(), described, it.around()).with(it.around(), it.related()))
         : Optional.empty();
   }
 
   private boolean isAvailable(PodReferences.Reference to) {
     return model
         .find(to.kind(), to.name())
-        .filter(
-            it ->
-                to.key().isEmpty()
-                    || Json.has(it, "data", to.key())
-                    || Json.has(it, "stringData", to.key()))
+        .filter(it ->
+            to.key().isEmpty()
+                || Json.has(it, "data", to.key())
+                || Json.has(it, "stringData", to.key()))
         .isPresent();
   }
 
@@ -85,19 +83,16 @@ public record DerivedParts(String cluster, Original model) {
         model.around().stream().anyMatch(it -> it.ref().type() == Kind.NETWORK_POLICY);
     Stream<Manifest> shared =
         model.around().stream()
-            .filter(
-                it ->
-                    SHARED.contains(it.ref().type())
-                        && ReferencedObjects.needs(statefulSet, it.ref()));
+            .filter(it ->
+                SHARED.contains(it.ref().type()) && ReferencedObjects.needs(statefulSet, it.ref()));
     Stream<Manifest> own =
         objects.stream()
             .filter(it -> !Json.has(it, "metadata", "labels", Labels.SNAPSHOT_OF))
             .filter(it -> !MaintenanceCronJob.owns(it))
             .flatMap(it -> Ref.of(it, namespace).map(ref -> new Manifest("", ref, it)).stream())
-            .filter(
-                it ->
-                    OWN.contains(it.ref().type())
-                        || (hasPolicy && it.ref().type() == Kind.NETWORK_POLICY));
+            .filter(it ->
+                OWN.contains(it.ref().type())
+                    || (hasPolicy && it.ref().type() == Kind.NETWORK_POLICY));
     List<Manifest> around = Stream.concat(shared, own).toList();
     PodTemplate template = new Original(model.set(), statefulSet, around).template();
     return new Original(

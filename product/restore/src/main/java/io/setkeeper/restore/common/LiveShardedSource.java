@@ -52,11 +52,10 @@ public record LiveShardedSource(
   public MongoSet set() {
     return cluster
         .config()
-        .orElseThrow(
-            () ->
-                new CommandException(
-                    cluster + " has no StatefulSet of config servers",
-                    "Restore it from its repository: --from REPOSITORY"));
+        .orElseThrow(() ->
+            new CommandException(
+                cluster + " has no StatefulSet of config servers",
+                "Restore it from its repository: --from REPOSITORY"));
   }
 
   @Override

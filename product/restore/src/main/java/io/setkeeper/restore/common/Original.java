@@ -86,10 +86,9 @@ public record Original(
     template()
         .member()
         .flatMap(member -> member.option("--shardsvr", "--configsvr"))
-        .ifPresent(
-            role -> {
-              throw new BlockedException(RestoreReason.SHARDED_ROLE.with(role.flag()));
-            });
+        .ifPresent(role -> {
+          throw new BlockedException(RestoreReason.SHARDED_ROLE.with(role.flag()));
+        });
   }
 
   /** The same with other objects. */

@@ -35,9 +35,8 @@ public record ReferencedObjects(Kube kube, String namespace) {
 
     List<Manifest> found = new ArrayList<>();
     kube.find(Ref.to(Kind.NAMESPACE, "", namespace))
-        .filter(
-            it ->
-                Meta.labels(it).keySet().stream().anyMatch(label -> label.startsWith(POD_SECURITY)))
+        .filter(it ->
+            Meta.labels(it).keySet().stream().anyMatch(label -> label.startsWith(POD_SECURITY)))
         .ifPresent(it -> found.add(manifest(Kind.NAMESPACE, it)));
     for (Kind type : List.of(Kind.SERVICE, Kind.CONFIG_MAP, Kind.SECRET, Kind.SERVICE_ACCOUNT)) {
       all(type).filter(it -> needs(original, it.ref())).forEach(found::add);
@@ -91,10 +90,9 @@ public record ReferencedObjects(Kube kube, String namespace) {
 
   private static boolean binds(JsonNode binding, String account) {
     return Fields.objects(binding, "subjects").stream()
-        .anyMatch(
-            subject ->
-                Json.text(subject, "kind").equals("ServiceAccount")
-                    && Json.text(subject, "name").equals(account));
+        .anyMatch(subject ->
+            Json.text(subject, "kind").equals("ServiceAccount")
+                && Json.text(subject, "name").equals(account));
   }
 
   private static boolean refersTo(JsonNode binding, Manifest role) {

@@ -71,11 +71,10 @@ public final class RestoreTime {
     return new RestoreTarget.Before(
         withoutSet(time, now, zone)
             .bound()
-            .orElseThrow(
-                () ->
-                    new CommandException(
-                        "'latest' can't be combined with the ID of a replica set",
-                        "Specify a time of that replica set. To see them: setkeeper backup list"))
+            .orElseThrow(() ->
+                new CommandException(
+                    "'latest' can't be combined with the ID of a replica set",
+                    "Specify a time of that replica set. To see them: setkeeper backup list"))
             .withSetOf(whole));
   }
 
@@ -87,11 +86,10 @@ public final class RestoreTime {
     if (plain.toLowerCase(Locale.ROOT).startsWith("before")) {
       return new RestoreTarget.Before(
           Limit.parseBefore(plain)
-              .orElseThrow(
-                  () ->
-                      new CommandException(
-                          "'%s' is not the timestamp of an oplog entry".formatted(text),
-                          "Write it as setkeeper backup log prints it, such as before:1797516187,12")));
+              .orElseThrow(() ->
+                  new CommandException(
+                      "'%s' is not the timestamp of an oplog entry".formatted(text),
+                      "Write it as setkeeper backup log prints it, such as before:1797516187,12")));
     }
     try {
       return new RestoreTarget.Second(second(timeIn(plain), now, zone));
@@ -263,11 +261,10 @@ public final class RestoreTime {
                   .<ZoneId>map(it -> ZoneOffset.of(it.getKey())))
           .flatMap(found -> found)
           .findFirst()
-          .orElseThrow(
-              () ->
-                  new CommandException(
-                      "The time zone '%s' is unknown or ambiguous".formatted(name),
-                      "Use a UTC offset or a region instead, such as +08:00 or America/Chicago"));
+          .orElseThrow(() ->
+              new CommandException(
+                  "The time zone '%s' is unknown or ambiguous".formatted(name),
+                  "Use a UTC offset or a region instead, such as +08:00 or America/Chicago"));
     }
 
     /**

@@ -63,10 +63,9 @@ public record RestoringPod(JsonNode pod) {
     return Json.terminating(pod)
         || (Json.text(pod, "status", "phase").equals("Failed") && Json.has(pod, "status", "reason"))
         || Fields.objects(pod, "status", "conditions").stream()
-            .anyMatch(
-                it ->
-                    Json.text(it, "type").equals("DisruptionTarget")
-                        && Json.text(it, "status").equals("True"));
+            .anyMatch(it ->
+                Json.text(it, "type").equals("DisruptionTarget")
+                    && Json.text(it, "status").equals("True"));
   }
 
   /** A pod that exceeds its own limit of ephemeral storage would be evicted at every attempt. */
@@ -79,12 +78,11 @@ public record RestoringPod(JsonNode pod) {
   /** The error after which the kubelet tries again to pull an image or to start a container. */
   public Optional<StepReason> retriedError() {
     return failedPull()
-        .or(
-            () ->
-                containers().stream()
-                    .filter(RestoringPod::mayBeTransient)
-                    .findFirst()
-                    .map(it -> waiting(ResumeReason.START_FAILS, it)));
+        .or(() ->
+            containers().stream()
+                .filter(RestoringPod::mayBeTransient)
+                .findFirst()
+                .map(it -> waiting(ResumeReason.START_FAILS, it)));
   }
 
   /** The image of any container that can't be pulled yet. */
@@ -93,10 +91,9 @@ public record RestoringPod(JsonNode pod) {
             containers().stream(), Fields.objects(pod, "status", "containerStatuses").stream())
         .filter(it -> PULLING.contains(Json.text(it, "state", "waiting", "reason")))
         .findFirst()
-        .map(
-            it ->
-                ResumeReason.PULL_FAILS.with(
-                    Json.text(it, "name"), Json.text(it, "state", "waiting", "message")));
+        .map(it ->
+            ResumeReason.PULL_FAILS.with(
+                Json.text(it, "name"), Json.text(it, "state", "waiting", "message")));
   }
 
   private Optional<ObjectNode> restore() {
@@ -115,10 +112,9 @@ public record RestoringPod(JsonNode pod) {
     }
     return failure()
         .<StepResult>map(StepResult.Blocked::refused)
-        .orElseGet(
-            () ->
-                new StepResult.Waiting(
-                    unscheduled().or(this::retriedError).orElseGet(this::stage), isRunning()));
+        .orElseGet(() ->
+            new StepResult.Waiting(
+                unscheduled().or(this::retriedError).orElseGet(this::stage), isRunning()));
   }
 
   /**
@@ -252,12 +248,11 @@ public record RestoringPod(JsonNode pod) {
     return containers().stream()
         .filter(status -> !Json.has(status, "state", "terminated"))
         .findFirst()
-        .map(
-            status ->
-                (Json.has(status, "state", "running")
-                        ? RestoreReason.CONTAINER_RUNS
-                        : RestoreReason.CONTAINER_WAITS)
-                    .with(Json.text(status, "name")))
+        .map(status ->
+            (Json.has(status, "state", "running")
+                    ? RestoreReason.CONTAINER_RUNS
+                    : RestoreReason.CONTAINER_WAITS)
+                .with(Json.text(status, "name")))
         .orElseGet(RestoreReason.NO_NODE::with);
   }
 }

@@ -22,10 +22,9 @@ public record VolumeSizes(ObjectNode statefulSet) {
   public void growTo(JsonNode later) {
     grow(new StatefulSetObject(later).claimTemplates(), String::equals);
     ExpandedStorage.of(later)
-        .filter(
-            it ->
-                ExpandedStorage.of(statefulSet).stream()
-                    .allMatch(own -> own.size().compareTo(it.size()) < 0))
+        .filter(it ->
+            ExpandedStorage.of(statefulSet).stream()
+                .allMatch(own -> own.size().compareTo(it.size()) < 0))
         .ifPresent(it -> it.annotate(statefulSet));
   }
 

@@ -97,13 +97,12 @@ final class InPlaceClient {
         detail(OPLOGS)
             .flatMap(it -> RestoreState.parse(it, SwitchOplogs.class))
             .orElse(SwitchOplogs.NONE);
-    return stored.map(
-        map ->
-            RestoreState.of(map)
-                .flatMap(it -> it.detail(DETAIL).or(() -> it.detail(DETAIL_WITH_OPLOGS)))
-                .flatMap(it -> RestoreState.parse(it, InPlaceState.class))
-                .orElseThrow(
-                    () -> new BlockedException(InPlaceReason.UNREADABLE.with(Json.name(map)))));
+    return stored.map(map ->
+        RestoreState.of(map)
+            .flatMap(it -> it.detail(DETAIL).or(() -> it.detail(DETAIL_WITH_OPLOGS)))
+            .flatMap(it -> RestoreState.parse(it, InPlaceState.class))
+            .orElseThrow(
+                () -> new BlockedException(InPlaceReason.UNREADABLE.with(Json.name(map)))));
   }
 
   /** The users that were read with the state, or were last kept. */
@@ -143,20 +142,18 @@ final class InPlaceClient {
     recorded.stream().map(Volume::name).forEach(read);
     List<JsonNode> pvcs = kube.list(Kind.PERSISTENT_VOLUME_CLAIM, namespace);
     pvcs.stream()
-        .filter(
-            it ->
-                Meta.labels(it).containsKey(InPlaceState.LABEL)
-                    || sets.stream().anyMatch(set -> set.ownsPvc(Json.name(it))))
+        .filter(it ->
+            Meta.labels(it).containsKey(InPlaceState.LABEL)
+                || sets.stream().anyMatch(set -> set.ownsPvc(Json.name(it))))
         .map(SwitchObjects::volumeName)
         .filter(name -> !name.isEmpty() && !volumes.containsKey(name))
         .forEach(read);
     List<JsonNode> statefulSets = kube.list(Kind.STATEFUL_SET, namespace);
     List<JsonNode> pods = kube.list(Kind.POD, namespace);
     Map<String, JsonNode> maps = new HashMap<>();
-    sets.forEach(
-        set ->
-            kube.find(ref(Kind.CONFIG_MAP, DeclaredSet.recordName(set.name())))
-                .ifPresent(it -> maps.put(set.name(), it)));
+    sets.forEach(set ->
+        kube.find(ref(Kind.CONFIG_MAP, DeclaredSet.recordName(set.name())))
+            .ifPresent(it -> maps.put(set.name(), it)));
     List<MongoSet> routers =
         deployment.statefulSets().stream().filter(it -> !sets.contains(it)).toList();
     return new ObservedRestore(sets, routers, volumes, pvcs, statefulSets, pods, maps);
@@ -340,9 +337,8 @@ final class InPlaceClient {
   private Stream<String> denied(Kind kind, String subresource, String... verbs) {
     return Stream.of(verbs)
         .filter(verb -> !isAllowed(kind, subresource, verb))
-        .map(
-            verb ->
-                verb + " on " + kind.resource() + (subresource.isEmpty() ? "" : "/" + subresource));
+        .map(verb ->
+            verb + " on " + kind.resource() + (subresource.isEmpty() ? "" : "/" + subresource));
   }
 
   private boolean isAllowed(Kind kind, String subresource, String verb) {

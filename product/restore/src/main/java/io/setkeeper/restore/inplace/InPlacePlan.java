@@ -126,13 +126,11 @@ final class InPlacePlan {
   /** A warning for each replica set whose pods have changed since they last had a side's data. */
   static List<StepReason> changedTemplates(Side side, InPlaceState state, ObservedRestore seen) {
     return seen.sets().stream()
-        .filter(
-            set ->
-                state.partsOf(side).stream()
-                    .anyMatch(
-                        it ->
-                            it.name().equals(set.name())
-                                && !it.revision().equals(seen.statefulSet(set).updateRevision())))
+        .filter(set ->
+            state.partsOf(side).stream()
+                .anyMatch(it ->
+                    it.name().equals(set.name())
+                        && !it.revision().equals(seen.statefulSet(set).updateRevision())))
         .map(set -> InPlaceReason.TEMPLATE_CHANGED.with(set.name(), side.word()))
         .toList();
   }

@@ -388,13 +388,12 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
     Optional<StepReason> obstacle =
         stuckPod(seen)
             .or(() -> anyNode ? Optional.empty() : client.placement(state, seen).obstacle(goal()))
-            .or(
-                () ->
-                    Optional.of(client.missingReferences(seen))
-                        // A CSI driver may create a Secret only when a pod starts, which can need
-                        // --back.
-                        .filter(it -> !it.isEmpty() && goal() != Side.PREVIOUS)
-                        .map(InPlaceReason.MISSING_OBJECTS::with));
+            .or(() ->
+                Optional.of(client.missingReferences(seen))
+                    // A CSI driver may create a Secret only when a pod starts, which can need
+                    // --back.
+                    .filter(it -> !it.isEmpty() && goal() != Side.PREVIOUS)
+                    .map(InPlaceReason.MISSING_OBJECTS::with));
     if (obstacle.isPresent()) {
       throw unhealthy(obstacle.get());
     }

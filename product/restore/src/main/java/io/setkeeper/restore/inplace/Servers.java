@@ -90,10 +90,8 @@ final class Servers implements AutoCloseable {
         .clusterName()
         .flatMap(_ -> primary(first()))
         .flatMap(it -> peer(first()).send(it.pod(), Mongods::registry))
-        .map(
-            it ->
-                new UnmanagedParts(it, deployment.statefulSets(), deployment.runtime().isLocal())
-                    .all())
+        .map(it ->
+            new UnmanagedParts(it, deployment.statefulSets(), deployment.runtime().isLocal()).all())
         .orElse(List.of());
   }
 
@@ -166,17 +164,15 @@ final class Servers implements AutoCloseable {
                     && (part.progress() != SwitchUsers.Progress.ON_VOLUMES
                         || UserLock.isLocked(it)));
     return primary(set)
-        .flatMap(
-            it ->
-                peer(set)
-                    .send(
-                        it.pod(),
-                        (mongods, at) ->
-                            Replies.answer(
-                                () ->
-                                    mongods.userLock(at).lock(isDue, UserLock.Mode.OPEN).stream()
-                                        .map(UserLock.Locked::line)
-                                        .toList())));
+        .flatMap(it ->
+            peer(set)
+                .send(
+                    it.pod(),
+                    (mongods, at) ->
+                        Replies.answer(() ->
+                            mongods.userLock(at).lock(isDue, UserLock.Mode.OPEN).stream()
+                                .map(UserLock.Locked::line)
+                                .toList())));
   }
 
   /** What the user must do because the epoch could not be raised. */
@@ -214,11 +210,10 @@ final class Servers implements AutoCloseable {
           Optional<Path> key =
               given
                   .keyFile()
-                  .or(
-                      () ->
-                          given
-                              .credentials()
-                              .flatMap(_ -> new SidecarSecrets(deployment.kube()).keyFile(set)));
+                  .or(() ->
+                      given
+                          .credentials()
+                          .flatMap(_ -> new SidecarSecrets(deployment.kube()).keyFile(set)));
           return StatusReader.open(
               deployment.open(set),
               new MongodAccess(given.credentials().filter(_ -> key.isEmpty()), given.tls(), key));

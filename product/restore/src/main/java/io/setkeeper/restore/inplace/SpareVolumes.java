@@ -57,11 +57,10 @@ record SpareVolumes(InPlaceState state, ObservedRestore seen) {
     return InPlaceStep.of(
             InPlaceReason.STAGING_REMOVED.with(),
             own(seen.statefulSets()).map(it -> new Write.Delete(Kind.STATEFUL_SET, it)))
-        .or(
-            () ->
-                InPlaceStep.awaiting(
-                    InPlaceReason.PODS_TERMINATING,
-                    seen.pods().stream().filter(state::owns).map(Json::name)));
+        .or(() ->
+            InPlaceStep.awaiting(
+                InPlaceReason.PODS_TERMINATING,
+                seen.pods().stream().filter(state::owns).map(Json::name)));
   }
 
   List<String> pvcs() {
@@ -87,10 +86,8 @@ record SpareVolumes(InPlaceState state, ObservedRestore seen) {
         String pod = set.name() + claim.substring(claim.lastIndexOf('-'));
         own(seen.pvcs())
             .filter(it -> Json.name(it).equals(state.pvcOf(volume)))
-            .forEach(
-                it ->
-                    found.add(
-                        new SpareVolume(pod, volume.annotations(), it, seen.podsBeside(claim))));
+            .forEach(it ->
+                found.add(new SpareVolume(pod, volume.annotations(), it, seen.podsBeside(claim))));
       }
     }
     return found;
@@ -105,11 +102,10 @@ record SpareVolumes(InPlaceState state, ObservedRestore seen) {
       return InPlaceStep.saving(state.in(InPlacePhase.DISCARDING), InPlaceReason.DISCARDING.with());
     }
     return removeStaging()
-        .or(
-            () ->
-                InPlaceStep.of(
-                    InPlaceReason.PVCS_DELETED.with(pvcs()),
-                    own(seen.pvcs()).map(SwitchObjects::delete)))
+        .or(() ->
+            InPlaceStep.of(
+                InPlaceReason.PVCS_DELETED.with(pvcs()),
+                own(seen.pvcs()).map(SwitchObjects::delete)))
         .orElse(
             new InPlaceStep(
                 InPlaceReason.FINISHED.with(state.active().word()), List.of(new Write.Forget())));

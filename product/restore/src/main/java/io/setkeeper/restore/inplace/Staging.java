@@ -180,10 +180,8 @@ final class Staging {
   StepResult step(InPlaceState state, ObservedRestore seen, boolean anyNode) {
     List<MongoSet> missing =
         seen.sets().stream()
-            .filter(
-                it ->
-                    ObservedRestore.named(seen.statefulSets(), StagingSet.name(it, state))
-                        .isEmpty())
+            .filter(it ->
+                ObservedRestore.named(seen.statefulSets(), StagingSet.name(it, state)).isEmpty())
             .toList();
     if (!missing.isEmpty()) {
       checkOrigin(state);
@@ -209,12 +207,11 @@ final class Staging {
         StepResult result = attempts.result(name, pod);
         results.add(
             result instanceof StepResult.Waiting
-                ? result.map(
-                    it ->
-                        (pod.unscheduled().isPresent()
-                                ? InPlaceReason.UNSCHEDULED
-                                : InPlaceReason.STAGING_POD)
-                            .with(name, it))
+                ? result.map(it ->
+                    (pod.unscheduled().isPresent()
+                            ? InPlaceReason.UNSCHEDULED
+                            : InPlaceReason.STAGING_POD)
+                        .with(name, it))
                 : result.map(Staging::withOwnRemedy));
       }
     }
@@ -296,17 +293,15 @@ final class Staging {
     return results.stream()
         .filter(StepResult.Blocked.class::isInstance)
         .findFirst()
-        .or(
-            () ->
-                results.stream()
-                    .filter(it -> it instanceof StepResult.Waiting wait && !wait.isUnbounded())
-                    .findFirst())
-        .or(
-            () ->
-                results.stream()
-                    .filter(it -> !(it instanceof StepResult.Done))
-                    .findFirst()
-                    .map(_ -> new StepResult.Running(List.of(), POLL_INTERVAL)));
+        .or(() ->
+            results.stream()
+                .filter(it -> it instanceof StepResult.Waiting wait && !wait.isUnbounded())
+                .findFirst())
+        .or(() ->
+            results.stream()
+                .filter(it -> !(it instanceof StepResult.Done))
+                .findFirst()
+                .map(_ -> new StepResult.Running(List.of(), POLL_INTERVAL)));
   }
 
   private InPlaceStep create(

@@ -58,13 +58,12 @@ record SwitchPods(
     task.forEach((name, value) -> PodEditor.env(work).put(PodEditor.variable(name, value)));
     List<ObjectNode> all = new ArrayList<>();
     pvcsByOrdinal(set)
-        .forEach(
-            (ordinal, pvcs) -> {
-              String name =
-                  "setkeeper-%s-%s-%d-%d"
-                      .formatted(purpose, state.id(), seen.sets().indexOf(set), ordinal);
-              all.add(statefulSet(set, name, work, pvcs));
-            });
+        .forEach((ordinal, pvcs) -> {
+          String name =
+              "setkeeper-%s-%s-%d-%d"
+                  .formatted(purpose, state.id(), seen.sets().indexOf(set), ordinal);
+          all.add(statefulSet(set, name, work, pvcs));
+        });
     return all;
   }
 
@@ -88,11 +87,10 @@ record SwitchPods(
       for (ObjectNode template : seen.statefulSet(set).claimTemplates()) {
         if (volume.claim().equals(String.join("-", Json.name(template), set.name(), ordinal))) {
           pvcOf(volume)
-              .ifPresent(
-                  pvc ->
-                      members
-                          .computeIfAbsent(Integer.valueOf(ordinal), _ -> new TreeMap<>())
-                          .put(Json.name(template), Json.name(pvc)));
+              .ifPresent(pvc ->
+                  members
+                      .computeIfAbsent(Integer.valueOf(ordinal), _ -> new TreeMap<>())
+                      .put(Json.name(template), Json.name(pvc)));
         }
       }
     }
@@ -118,12 +116,11 @@ record SwitchPods(
     for (ObjectNode init : pod.initContainers().items()) {
       init.put("image", images.getOrDefault(Json.text(init, "name"), Json.text(init, "image")));
     }
-    pvcs.forEach(
-        (volume, pvc) ->
-            pod.volumes()
-                .put(
-                    PodEditor.named(volume)
-                        .set("persistentVolumeClaim", Json.object().put("claimName", pvc))));
+    pvcs.forEach((volume, pvc) ->
+        pod.volumes()
+            .put(
+                PodEditor.named(volume)
+                    .set("persistentVolumeClaim", Json.object().put("claimName", pvc))));
     return object;
   }
 

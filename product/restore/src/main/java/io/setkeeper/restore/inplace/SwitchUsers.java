@@ -79,25 +79,23 @@ record SwitchUsers(List<Part> parts) {
     Part other = part(goal, set);
     Map<String, UserSnapshot.User> own = usersOf(side, set);
     Set<String> revoked = new TreeSet<>(other.revoked());
-    own.forEach(
-        (key, then) -> {
-          if (!now.users().containsKey(key) || hasNewPassword(key, then, now)) {
+    own.forEach((key, then) -> {
+      if (!now.users().containsKey(key) || hasNewPassword(key, then, now)) {
+        revoked.add(key);
+      }
+    });
+    usersOf(goal, set)
+        .forEach((key, then) -> {
+          // The sidecars create each declared user, maybe only after this side was recorded.
+          boolean isUndeclared = then.isManaged() && !now.users().containsKey(key);
+          // A password may have changed before this side was recorded. That of a declared user
+          // differs anyway, because each side has its own salt.
+          boolean isChanged =
+              (own.isEmpty() || !then.isManaged()) && hasNewPassword(key, then, now);
+          if (!then.isLocked() && (isUndeclared || isChanged)) {
             revoked.add(key);
           }
         });
-    usersOf(goal, set)
-        .forEach(
-            (key, then) -> {
-              // The sidecars create each declared user, maybe only after this side was recorded.
-              boolean isUndeclared = then.isManaged() && !now.users().containsKey(key);
-              // A password may have changed before this side was recorded. That of a declared user
-              // differs anyway, because each side has its own salt.
-              boolean isChanged =
-                  (own.isEmpty() || !then.isManaged()) && hasNewPassword(key, then, now);
-              if (!then.isLocked() && (isUndeclared || isChanged)) {
-                revoked.add(key);
-              }
-            });
     revoked.removeAll(sidecars);
     Progress progress = other.revoked().containsAll(revoked) ? other.progress() : Progress.LOCKING;
     return recording(side, set, now)

@@ -107,11 +107,10 @@ final class UserLocking {
     SwitchPods pods = new SwitchPods("lock", state, goal, seen, client.oplogs().images());
     List<ObjectNode> wanted =
         due.stream()
-            .flatMap(
-                it ->
-                    pods
-                        .statefulSets(it.set(), set -> staging.container(set, state), task(it))
-                        .stream())
+            .flatMap(it ->
+                pods
+                    .statefulSets(it.set(), set -> staging.container(set, state), task(it))
+                    .stream())
             .toList();
     Optional<InPlaceStep> create =
         pods.create(wanted, InPlaceReason.LOCKING_USERS.with(goal.word()));

@@ -58,22 +58,19 @@ record VolumeAttributes(InPlaceState state, ObservedRestore seen) {
   /** Whether Kubernetes would not bind a volume to the PVC that its StatefulSet creates. */
   boolean differsFromTemplate(Volume volume) {
     return seen.volume(volume.name()).stream()
-        .anyMatch(
-            pv ->
-                templates(volume.claim())
-                    .anyMatch(
-                        it ->
-                            !Json.text(it, "spec", CLASS).equals(Json.text(pv, "spec", CLASS))
-                                || !SwitchObjects.fits(SwitchObjects.request(it), pv)));
+        .anyMatch(pv ->
+            templates(volume.claim())
+                .anyMatch(it ->
+                    !Json.text(it, "spec", CLASS).equals(Json.text(pv, "spec", CLASS))
+                        || !SwitchObjects.fits(SwitchObjects.request(it), pv)));
   }
 
   private Stream<ObjectNode> templates(String pvc) {
     return seen.sets().stream()
         .filter(set -> set.ownsPvc(pvc))
-        .flatMap(
-            set ->
-                seen.statefulSet(set).claimTemplates().stream()
-                    .filter(it -> pvc.startsWith(Json.name(it) + "-" + set.name() + "-")));
+        .flatMap(set ->
+            seen.statefulSet(set).claimTemplates().stream()
+                .filter(it -> pvc.startsWith(Json.name(it) + "-" + set.name() + "-")));
   }
 
   /**
@@ -112,12 +109,11 @@ record VolumeAttributes(InPlaceState state, ObservedRestore seen) {
   private Optional<Write.Patch> patch(Volume volume, JsonNode pvc) {
     ObjectNode patch = Json.object();
     Map.of("labels", volume.labels(), "annotations", volume.annotations())
-        .forEach(
-            (field, wanted) -> {
-              if (!Fields.matches(wanted, Fields.strings(pvc, "metadata", field))) {
-                wanted.forEach(Json.with(patch, "metadata", field)::put);
-              }
-            });
+        .forEach((field, wanted) -> {
+          if (!Fields.matches(wanted, Fields.strings(pvc, "metadata", field))) {
+            wanted.forEach(Json.with(patch, "metadata", field)::put);
+          }
+        });
     // Volumes that were in use before have the class that the user left them with.
     if (!state.hasReturned()) {
       state.volumesOf(Side.PREVIOUS).stream()

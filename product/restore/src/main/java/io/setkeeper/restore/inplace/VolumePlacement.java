@@ -105,12 +105,11 @@ record VolumePlacement(InPlaceState state, ObservedRestore seen, Optional<List<J
   private List<Move> moves(MongoSet set, Side goal) {
     return state.volumesOf(goal).stream()
         .filter(it -> set.ownsPvc(it.claim()))
-        .map(
-            it ->
-                new Move(
-                    it.claim(),
-                    place(seen.pvc(it.claim()).flatMap(seen::volumeOf)),
-                    place(seen.volume(it.name()))))
+        .map(it ->
+            new Move(
+                it.claim(),
+                place(seen.pvc(it.claim()).flatMap(seen::volumeOf)),
+                place(seen.volume(it.name()))))
         .filter(it -> !it.from().isEmpty() && !it.to().isEmpty() && !it.from().equals(it.to()))
         .toList();
   }
@@ -169,9 +168,8 @@ record VolumePlacement(InPlaceState state, ObservedRestore seen, Optional<List<J
 
   private Stream<JsonNode> nodesOf(JsonNode volume) {
     return nodes.orElse(List.of()).stream()
-        .filter(
-            node ->
-                terms(volume).stream().anyMatch(it -> PodSelector.matches(it, Meta.labels(node))));
+        .filter(node ->
+            terms(volume).stream().anyMatch(it -> PodSelector.matches(it, Meta.labels(node))));
   }
 
   private static List<ObjectNode> terms(JsonNode volume) {

@@ -51,32 +51,29 @@ record VolumeSwitch(InPlaceState state, ObservedRestore seen) {
                 state.volumes().stream()
                     .filter(it -> it.side() != state.active())
                     .map(this::withCurrentPolicy)
-                    .map(
-                        it ->
-                            state.phase().isBeforeSwitch()
-                                ? new VolumeAttributes(state, seen).inherit(it)
-                                : it)
+                    .map(it ->
+                        state.phase().isBeforeSwitch()
+                            ? new VolumeAttributes(state, seen).inherit(it)
+                            : it)
                     .toList())
             .withActiveParts(
                 seen.parts()
                     .map(seen::statefulSet)
-                    .map(
-                        it ->
-                            new Part(
-                                state.active(),
-                                it.name(),
-                                it.replicas(),
-                                it.updateRevision(),
-                                Map.of())));
+                    .map(it ->
+                        new Part(
+                            state.active(),
+                            it.name(),
+                            it.replicas(),
+                            it.updateRevision(),
+                            Map.of())));
     return InPlaceStep.awaiting(InPlaceReason.VOLUMES_MOUNTED, otherPodsOnPvcs())
-        .or(
-            () ->
-                InPlaceStep.awaiting(
-                    InPlaceReason.PVCS_HELD,
-                    seen.memberPvcs()
-                        .filter(SwitchObjects::isHeld)
-                        .map(Json::name)
-                        .map(this::withFinalizers)))
+        .or(() ->
+            InPlaceStep.awaiting(
+                InPlaceReason.PVCS_HELD,
+                seen.memberPvcs()
+                    .filter(SwitchObjects::isHeld)
+                    .map(Json::name)
+                    .map(this::withFinalizers)))
         .orElse(InPlaceStep.saving(current.in(InPlacePhase.STOPPING), what));
   }
 
@@ -266,15 +263,13 @@ record VolumeSwitch(InPlaceState state, ObservedRestore seen) {
       case END_RESERVING -> save(state.in(InPlacePhase.BINDING));
       case STOP_AGAIN -> save(state.in(InPlacePhase.STOPPING));
       case REPLACE_PVC ->
-          volumes.flatMap(
-              it ->
-                  Stream.of(
-                      SwitchObjects.removeFence(seen.pvc(it.claim()).orElseThrow()),
-                      SwitchObjects.create(seen.namespace(), state, it, object(it))));
+          volumes.flatMap(it ->
+              Stream.of(
+                  SwitchObjects.removeFence(seen.pvc(it.claim()).orElseThrow()),
+                  SwitchObjects.create(seen.namespace(), state, it, object(it))));
       case RELEASE_PVCS ->
-          pvcs.map(
-              it ->
-                  seen.isMemberPvc(it) ? SwitchObjects.removeFence(it) : SwitchObjects.delete(it));
+          pvcs.map(it ->
+              seen.isMemberPvc(it) ? SwitchObjects.removeFence(it) : SwitchObjects.delete(it));
       case BIND_VOLUMES ->
           volumes.map(it -> SwitchObjects.create(seen.namespace(), state, it, object(it)));
       case RESET_POLICIES ->

@@ -87,10 +87,9 @@ public final class AbortProcedure implements Procedure<AbortProcedure.Scope> {
     if (!isTakenOver) {
       restore
           .otherData(pods)
-          .ifPresent(
-              why -> {
-                throw new BlockedException(why);
-              });
+          .ifPresent(why -> {
+            throw new BlockedException(why);
+          });
       if (!isConfirmed && restore.mayHaveWrites()) {
         throw new BlockedException(
             ResumeReason.MAY_HAVE_WRITES.with(

@@ -79,11 +79,10 @@ record CompleteSet(Original from, ObjectCopies copies, boolean isPermanent) {
     boolean hasSameMembers =
         isPermanent && new StatefulSetObject(restored).replicas() == from.set().replicas();
     kept.keySet()
-        .removeIf(
-            key ->
-                !ANNOTATIONS.contains(key)
-                    && !(isPermanent && key.startsWith(Annotations.MAINTAIN_PREFIX))
-                    && !(hasSameMembers && key.startsWith(Annotations.MEMBER)));
+        .removeIf(key ->
+            !ANNOTATIONS.contains(key)
+                && !(isPermanent && key.startsWith(Annotations.MAINTAIN_PREFIX))
+                && !(hasSameMembers && key.startsWith(Annotations.MEMBER)));
     String values = Meta.annotation(from.statefulSet(), Annotations.APPLIED_VALUES);
     if (!values.isEmpty() && !isElsewhere()) {
       // The chart compares these with the StatefulSet when it adopts it.
@@ -102,20 +101,19 @@ record CompleteSet(Original from, ObjectCopies copies, boolean isPermanent) {
         from.related().stream().anyMatch(it -> it.ref().type() == Kind.POD_DISRUPTION_BUDGET);
     return Companions.of(statefulSet, from.template().configMaps()).stream()
         .map(it -> Original.manifest(Kind.named(Meta.kind(it)).orElseThrow(), it))
-        .filter(
-            it ->
-                switch (it.ref().type()) {
-                  case SERVICE -> !ReferencedObjects.needs(statefulSet, it.ref());
-                  case POD_DISRUPTION_BUDGET -> !hasBudget;
-                  default ->
-                      Stream.of(
-                              Labels.USERS_OF,
-                              Labels.ACTIVE_TLS_FOR,
-                              Labels.SNAPSHOT_OF,
-                              Labels.RESTORE_TEST_OF,
-                              Labels.MAINTENANCE_OF)
-                          .anyMatch(Meta.labels(it.object())::containsKey);
-                });
+        .filter(it ->
+            switch (it.ref().type()) {
+              case SERVICE -> !ReferencedObjects.needs(statefulSet, it.ref());
+              case POD_DISRUPTION_BUDGET -> !hasBudget;
+              default ->
+                  Stream.of(
+                          Labels.USERS_OF,
+                          Labels.ACTIVE_TLS_FOR,
+                          Labels.SNAPSHOT_OF,
+                          Labels.RESTORE_TEST_OF,
+                          Labels.MAINTENANCE_OF)
+                      .anyMatch(Meta.labels(it.object())::containsKey);
+            });
   }
 
   /**

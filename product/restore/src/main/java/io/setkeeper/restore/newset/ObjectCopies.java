@@ -68,10 +68,9 @@ public record ObjectCopies(JsonNode original, String namespace, Optional<String>
   List<Manifest> of(List<Manifest> around) {
     return around.stream()
         // CompleteSet grants the permissions for Secrets, if the restored set declares users.
-        .filter(
-            it ->
-                it.ref().type() == Kind.SECRET
-                    || !Json.has(it.object(), "metadata", "labels", Labels.USERS_OF))
+        .filter(it ->
+            it.ref().type() == Kind.SECRET
+                || !Json.has(it.object(), "metadata", "labels", Labels.USERS_OF))
         .filter(it -> !opensToOutside(it))
         .filter(it -> account.isEmpty() || !it.ref().type().equals(Kind.SERVICE_ACCOUNT))
         .map(this::of)

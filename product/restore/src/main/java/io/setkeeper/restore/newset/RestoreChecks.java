@@ -88,10 +88,9 @@ record RestoreChecks(Destination destination, Original original, RestoreRequest 
         .filter(_ -> destination.isRunning())
         .filter(
             account -> destination.find(Ref.to(Kind.SERVICE_ACCOUNT, namespace, account)).isEmpty())
-        .ifPresent(
-            account -> {
-              throw new BlockedException(RestoreReason.NO_ACCOUNT.with(account, namespace));
-            });
+        .ifPresent(account -> {
+          throw new BlockedException(RestoreReason.NO_ACCOUNT.with(account, namespace));
+        });
     if (destination
         .find(Ref.to(Kind.NAMESPACE, "", namespace))
         .filter(it -> !Json.terminating(it))

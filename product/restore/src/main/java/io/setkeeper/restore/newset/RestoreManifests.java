@@ -193,9 +193,8 @@ public record RestoreManifests(String namespace, ObjectNode statefulSet, List<Ma
         BackupContainer.in(statefulSet).orElseThrow().removeAll().setAll(wanted.get().deepCopy());
     Container.of(container).env().stream()
         .filter(it -> Json.text(it, "name").equals(BackupSettings.OF))
-        .filter(
-            it ->
-                !Json.text(it, "value").equals("$(SETKEEPER_NAMESPACE)/" + Json.name(statefulSet)))
+        .filter(it ->
+            !Json.text(it, "value").equals("$(SETKEEPER_NAMESPACE)/" + Json.name(statefulSet)))
         .forEach(it -> it.put("value", Meta.key(statefulSet)).remove("valueFrom"));
   }
 

@@ -151,12 +151,11 @@ record RestorePlanner(
         destination
             .kube()
             .listIfAllowed(Kind.POD_DISRUPTION_BUDGET, part.namespace())
-            .filter(
-                all ->
-                    request.into().isEmpty()
-                        || all.stream()
-                            .noneMatch(
-                                it -> PodSelector.matches(Json.at(it, "spec", "selector"), labels)))
+            .filter(all ->
+                request.into().isEmpty()
+                    || all.stream()
+                        .noneMatch(
+                            it -> PodSelector.matches(Json.at(it, "spec", "selector"), labels)))
             .isPresent();
     return isMissing ? part : part.without(Kind.POD_DISRUPTION_BUDGET);
   }

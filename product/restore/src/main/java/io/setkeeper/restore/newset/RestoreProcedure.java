@@ -301,10 +301,9 @@ public final class RestoreProcedure implements Procedure<RestoreProcedure.Phase>
     try {
       watch
           .flatMap(RestoreWatch::otherData)
-          .ifPresent(
-              why -> {
-                throw new BlockedException(why);
-              });
+          .ifPresent(why -> {
+            throw new BlockedException(why);
+          });
       if (procedure.step(procedure.read()) instanceof StepResult.Done(var summary)) {
         leftovers = procedure.read().isTakenOver() ? summary : List.of();
         return true;

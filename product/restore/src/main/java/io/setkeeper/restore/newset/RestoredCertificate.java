@@ -56,13 +56,10 @@ record RestoredCertificate(Original from, String namespace) {
       return from.with(replace(from.around(), prepared.get()), from.related());
     }
     return certificate().stream()
-        .flatMap(
-            former ->
-                from.related().stream()
-                    .flatMap(
-                        ca ->
-                            issue(entry.get(), former, ca.object().deepCopy(), hosts, now)
-                                .stream()))
+        .flatMap(former ->
+            from.related().stream()
+                .flatMap(
+                    ca -> issue(entry.get(), former, ca.object().deepCopy(), hosts, now).stream()))
         .findFirst()
         .orElse(from);
   }
@@ -87,12 +84,9 @@ record RestoredCertificate(Original from, String namespace) {
     ObjectNode secret = from.find(Kind.SECRET, entry.secret()).orElseThrow().deepCopy();
     Map<String, String> entries = new HashMap<>(CertificateSecrets.apart(issued));
     entries.put(entry.key(), issued.text());
-    entries.forEach(
-        (key, text) ->
-            Json.with(secret, "data")
-                .put(
-                    key,
-                    Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8))));
+    entries.forEach((key, text) ->
+        Json.with(secret, "data")
+            .put(key, Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8))));
     if (secret.path("stringData") instanceof ObjectNode overriding) {
       overriding.remove(entries.keySet());
     }
@@ -129,10 +123,9 @@ record RestoredCertificate(Original from, String namespace) {
   private Optional<CertificateText> certificate() {
     try {
       return entry()
-          .flatMap(
-              entry ->
-                  from.find(Kind.SECRET, entry.secret())
-                      .flatMap(it -> new SecretData(it).text(entry.key())))
+          .flatMap(entry ->
+              from.find(Kind.SECRET, entry.secret())
+                  .flatMap(it -> new SecretData(it).text(entry.key())))
           .map(text -> new CertificateText("The members' certificate", text))
           .filter(it -> !it.view(it).names().isEmpty());
     } catch (IllegalArgumentException | UnusableManifest unreadable) {
@@ -150,11 +143,10 @@ record RestoredCertificate(Original from, String namespace) {
 
   private static List<Manifest> replace(List<Manifest> objects, ObjectNode secret) {
     return objects.stream()
-        .map(
-            it ->
-                it.ref().type() == Kind.SECRET && it.ref().name().equals(Json.name(secret))
-                    ? new Manifest(it.file(), it.ref(), secret)
-                    : it)
+        .map(it ->
+            it.ref().type() == Kind.SECRET && it.ref().name().equals(Json.name(secret))
+                ? new Manifest(it.file(), it.ref(), secret)
+                : it)
         .toList();
   }
 }

@@ -26,12 +26,9 @@ record RestoredPart(Original original, RestoreManifests manifests, RestoreReques
     return parts.stream()
         .filter(it -> it.hasData() && !it.request.readOnly())
         .map(it -> ToleranceNotes.declared(it.manifests.statefulSet(), false))
-        .flatMap(
-            set ->
-                set.whenRestored().stream()
-                    .map(
-                        it ->
-                            parts.size() > 1 ? ClusterPlanReason.IN_PART.with(set.name(), it) : it))
+        .flatMap(set ->
+            set.whenRestored().stream()
+                .map(it -> parts.size() > 1 ? ClusterPlanReason.IN_PART.with(set.name(), it) : it))
         .toList();
   }
 

@@ -100,15 +100,13 @@ public record RestoredService(MongoDeployment deployment, MongodAccess access) {
     PodTemplate pod = MongoSet.template(deployment.kube(), statefulSet(deployment.users()));
     notes.add(
         pod.backup()
-            .map(
-                it ->
-                    SeparateRepository.suffixIn(it.tree())
-                        .map(suffix -> RestoreReason.SEPARATE_BACKUPS.with(suffix))
-                        .orElseGet(RestoreReason.WITH_BACKUPS::with))
-            .orElseGet(
-                () ->
-                    RestoreReason.WITHOUT_BACKUPS.with(
-                        deployment.clusterName().isPresent() ? "cluster" : "replica set")));
+            .map(it ->
+                SeparateRepository.suffixIn(it.tree())
+                    .map(suffix -> RestoreReason.SEPARATE_BACKUPS.with(suffix))
+                    .orElseGet(RestoreReason.WITH_BACKUPS::with))
+            .orElseGet(() ->
+                RestoreReason.WITHOUT_BACKUPS.with(
+                    deployment.clusterName().isPresent() ? "cluster" : "replica set")));
     if (!deployment.runtime().isLocal()
         && pod.server().filter(it -> it.has("--tlsAllowInvalidHostnames")).isPresent()) {
       notes.add(RestoreReason.OLD_CERTIFICATE.with());
@@ -122,13 +120,12 @@ public record RestoredService(MongoDeployment deployment, MongodAccess access) {
     List<String> pending = pendingConnections();
     users()
         .map(UserAnnotations::connectionOf)
-        .forEach(
-            it ->
-                notes.add(
-                    (pending.contains(it)
-                            ? RestoreReason.CONNECTION_PENDING
-                            : RestoreReason.CONNECTION_READY)
-                        .with(it)));
+        .forEach(it ->
+            notes.add(
+                (pending.contains(it)
+                        ? RestoreReason.CONNECTION_PENDING
+                        : RestoreReason.CONNECTION_READY)
+                    .with(it)));
     return Stream.concat(PausedTtl.of(deployment).stream(), notes.stream().map(this::text))
         .toList();
   }

@@ -78,9 +78,8 @@ record ShardedManifests(
 
     OldAddresses old = new OldAddresses(parts().stream().map(Original::set).toList(), namespace());
     Map<Ref, Manifest> objects = new LinkedHashMap<>();
-    all.forEach(
-        part ->
-            part.manifests().forEach(it -> objects.merge(it.ref(), it, ShardedManifests::shared)));
+    all.forEach(part ->
+        part.manifests().forEach(it -> objects.merge(it.ref(), it, ShardedManifests::shared)));
     boolean needsAnyHostName =
         parts().stream()
             .anyMatch(it -> new RestoredCertificate(it, namespace()).needsAnyHostName(request));

@@ -56,22 +56,18 @@ record AccessFile(Container container, String name, String path, Use use) {
   /** The files of a mongod. */
   static Stream<AccessFile> of(MongodSpec member) {
     return member.options().stream()
-        .flatMap(
-            option ->
-                Stream.ofNullable(OPTIONS.get(option.flag()))
-                    .map(
-                        use ->
-                            new AccessFile(
-                                member.container(), option.flag(), option.value(), use)));
+        .flatMap(option ->
+            Stream.ofNullable(OPTIONS.get(option.flag()))
+                .map(
+                    use -> new AccessFile(member.container(), option.flag(), option.value(), use)));
   }
 
   /** The files of a sidecar that has these variables. */
   static Stream<AccessFile> of(Container sidecar, Map<String, String> variables) {
     return VARIABLES.entrySet().stream()
-        .flatMap(
-            it ->
-                Stream.ofNullable(variables.get(it.getKey()))
-                    .map(path -> new AccessFile(sidecar, it.getKey(), path, it.getValue())));
+        .flatMap(it ->
+            Stream.ofNullable(variables.get(it.getKey()))
+                .map(path -> new AccessFile(sidecar, it.getKey(), path, it.getValue())));
   }
 
   boolean isForTls() {

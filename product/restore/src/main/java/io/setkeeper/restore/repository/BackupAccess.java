@@ -59,9 +59,8 @@ record BackupAccess(
     missing.put(ADDRESS, parent);
     if (suffix.isEmpty()) {
       PodEditor.env(container)
-          .removeIf(
-              it ->
-                  isAddress(it) && !Json.text(it, "value").equals(address) && !it.has("valueFrom"));
+          .removeIf(it ->
+              isAddress(it) && !Json.text(it, "value").equals(address) && !it.has("valueFrom"));
     }
     List<Entry> lost =
         PodEntries.sources(container).stream()
@@ -83,11 +82,10 @@ record BackupAccess(
 
   private boolean hasGivenKeys() {
     return contents.variables(container).keySet().stream()
-        .anyMatch(
-            it ->
-                RepositorySecret.isKey(it)
-                    && !givenWith(it).isEmpty()
-                    && !contents.variables(container).getOrDefault(it, "").isBlank());
+        .anyMatch(it ->
+            RepositorySecret.isKey(it)
+                && !givenWith(it).isEmpty()
+                && !contents.variables(container).getOrDefault(it, "").isBlank());
   }
 
   /** It looks at what the backups will really get, wherever the pod template has put it. */
@@ -100,15 +98,13 @@ record BackupAccess(
         .flatMap(it -> new PodReferences(it).all())
         .map(Entry::of)
         .filter(it -> !contents.isGiven(it))
-        .filter(
-            it ->
-                contents.values(it).values().stream()
-                    .map(String::strip)
-                    .anyMatch(
-                        value ->
-                            keys.contains(value)
-                                || (RepositorySecret.hasPassword(value)
-                                    && access.address().startsWith(value))))
+        .filter(it ->
+            contents.values(it).values().stream()
+                .map(String::strip)
+                .anyMatch(value ->
+                    keys.contains(value)
+                        || (RepositorySecret.hasPassword(value)
+                            && access.address().startsWith(value))))
         .map(Entry::object)
         .findFirst();
   }
@@ -150,13 +146,12 @@ record BackupAccess(
   /** The names of the user's objects from which the container takes any of these variables. */
   private String givenWith(String... names) {
     return Stream.of(names)
-        .flatMap(
-            name ->
-                Stream.concat(
-                    PodEntries.sources(container).stream().map(it -> it.with(name)),
-                    Container.of(container).env().stream()
-                        .filter(it -> Json.text(it, "name").equals(name))
-                        .flatMap(it -> PodEntries.ofVariable(it).stream())))
+        .flatMap(name ->
+            Stream.concat(
+                PodEntries.sources(container).stream().map(it -> it.with(name)),
+                Container.of(container).env().stream()
+                    .filter(it -> Json.text(it, "name").equals(name))
+                    .flatMap(it -> PodEntries.ofVariable(it).stream())))
         .filter(it -> contents.isGiven(it) && contents.has(it))
         .map(it -> it.whole().toString())
         .distinct()
@@ -172,20 +167,18 @@ record BackupAccess(
     }
     Map<String, String> known = contents.variables(container);
     Map<String, String> unmounted = new TreeMap<>();
-    files.forEach(
-        (name, content) -> {
-          if (known.containsKey(name)) {
-            fileOf(name).ifPresent(it -> contents.offer(it, content));
-          } else {
-            unmounted.put(name, content);
-          }
-        });
+    files.forEach((name, content) -> {
+      if (known.containsKey(name)) {
+        fileOf(name).ifPresent(it -> contents.offer(it, content));
+      } else {
+        unmounted.put(name, content);
+      }
+    });
     Set<String> lostFiles =
         known.keySet().stream()
-            .filter(
-                name ->
-                    name.startsWith("RESTIC_")
-                        && fileOf(name).filter(it -> !contents.has(it)).isPresent())
+            .filter(name ->
+                name.startsWith("RESTIC_")
+                    && fileOf(name).filter(it -> !contents.has(it)).isPresent())
             .collect(Collectors.toSet());
     PodEditor.env(container)
         .remove(lostFiles::contains)
@@ -219,10 +212,9 @@ record BackupAccess(
     }
     missing
         .keySet()
-        .removeIf(
-            name ->
-                known.contains(name + "_FILE")
-                    || (known.contains(name) && !(name.equals(PASSWORD) && password.isPresent())));
+        .removeIf(name ->
+            known.contains(name + "_FILE")
+                || (known.contains(name) && !(name.equals(PASSWORD) && password.isPresent())));
     if (password.isPresent() && missing.containsKey(PASSWORD)) {
       contents.offer(
           password.get().with(PASSWORD), Objects.requireNonNull(missing.remove(PASSWORD)));

@@ -46,9 +46,8 @@ record CredentialsGenerator(Map<String, String> kept, Map<String, String> caller
     Map<String, Entry> entries = entries(sidecar, known.keySet(), contents);
     // A new key has no password, and the sidecar ignores this one then.
     known.put("MONGO_TLS_PASS", "unused");
-    entries.forEach(
-        (name, entry) ->
-            Optional.ofNullable(known.get(name)).ifPresent(value -> contents.offer(entry, value)));
+    entries.forEach((name, entry) ->
+        Optional.ofNullable(known.get(name)).ifPresent(value -> contents.offer(entry, value)));
     return Optional.ofNullable(entries.get(PASSWORD.getFirst()))
         .filter(entry -> own.isEmpty() && contents.value(entry).equals(Optional.of(password)));
   }

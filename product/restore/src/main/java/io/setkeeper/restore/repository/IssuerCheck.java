@@ -27,10 +27,9 @@ record IssuerCheck(LostSet lost, String secret, boolean hasCertManager) {
   Optional<String> check() {
     boolean isRequested =
         lost.given().stream()
-            .anyMatch(
-                it ->
-                    Meta.kind(it).equals("Certificate")
-                        && Json.text(it, "spec", "secretName").equals(secret));
+            .anyMatch(it ->
+                Meta.kind(it).equals("Certificate")
+                    && Json.text(it, "spec", "secretName").equals(secret));
     boolean isForeign =
         lost.ca().filter(it -> !it.startsWith(CertificateAuthority.NAME_PREFIX)).isPresent();
     if (isRequested || (hasCertManager && isForeign)) {

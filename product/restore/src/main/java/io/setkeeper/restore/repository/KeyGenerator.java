@@ -34,11 +34,8 @@ record KeyGenerator(PodEntries pod, SecretsAndConfigMaps contents, List<AccessFi
     Map<String, String> texts = new HashMap<>();
     files.stream()
         .filter(file -> file.isForTls() && file.container().name().equals(container.name()))
-        .forEach(
-            file ->
-                entry(file)
-                    .flatMap(contents::value)
-                    .ifPresent(text -> texts.put(file.name(), text)));
+        .forEach(file ->
+            entry(file).flatMap(contents::value).ifPresent(text -> texts.put(file.name(), text)));
     return texts;
   }
 
@@ -100,10 +97,9 @@ record KeyGenerator(PodEntries pod, SecretsAndConfigMaps contents, List<AccessFi
     return of(AccessFile.Use.MEMBER)
         .findFirst()
         .filter(own -> own.kind() == Kind.SECRET)
-        .filter(
-            own ->
-                Stream.concat(of(AccessFile.Use.MEMBER), of(AccessFile.Use.CLIENT))
-                    .allMatch(own::equals))
+        .filter(own ->
+            Stream.concat(of(AccessFile.Use.MEMBER), of(AccessFile.Use.CLIENT))
+                .allMatch(own::equals))
         .filter(own -> of(AccessFile.Use.CLIENT_KEY).allMatch(own::equals));
   }
 

@@ -48,21 +48,20 @@ public final class LentCredentials {
     List<Entry> moved = new ArrayList<>();
     contents
         .variables(backup)
-        .forEach(
-            (name, value) -> {
-              Optional<Entry> origin = origins.getOrDefault(name, Optional.empty());
-              boolean stays =
-                  origin
-                      .map(it -> it.kind() != Kind.SECRET || others.contains("Secret", it.object()))
-                      .orElse(!value.contains("$("));
-              if (stays && isCredential(name, value)) {
-                contents.offer(own.with(name), value);
-                PodEditor.env(backup).put(PodEditor.secretVariable(name, own.object(), name));
-                origin
-                    .filter(it -> others.all().map(Entry::of).noneMatch(it::equals))
-                    .ifPresent(moved::add);
-              }
-            });
+        .forEach((name, value) -> {
+          Optional<Entry> origin = origins.getOrDefault(name, Optional.empty());
+          boolean stays =
+              origin
+                  .map(it -> it.kind() != Kind.SECRET || others.contains("Secret", it.object()))
+                  .orElse(!value.contains("$("));
+          if (stays && isCredential(name, value)) {
+            contents.offer(own.with(name), value);
+            PodEditor.env(backup).put(PodEditor.secretVariable(name, own.object(), name));
+            origin
+                .filter(it -> others.all().map(Entry::of).noneMatch(it::equals))
+                .ifPresent(moved::add);
+          }
+        });
     Stream<Manifest> made = contents.made().stream().map(it -> Original.manifest(Kind.SECRET, it));
     return new Original(from.set(), statefulSet, List.of())
         .with(

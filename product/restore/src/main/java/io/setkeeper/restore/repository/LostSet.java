@@ -134,11 +134,10 @@ public record LostSet(
     PodTemplate template = new PodTemplate(pod.pod(), new SecretsAndConfigMaps(given).configMaps());
     Stream<JsonNode> ofClients =
         template.clients().stream()
-            .flatMap(
-                it ->
-                    Stream.concat(
-                        Stream.of(it.tree()),
-                        it.volumeNames().flatMap(name -> template.volume(name).stream())));
+            .flatMap(it ->
+                Stream.concat(
+                    Stream.of(it.tree()),
+                    it.volumeNames().flatMap(name -> template.volume(name).stream())));
     Stream<Entry> ofMongod =
         template.member().stream()
             .flatMap(AccessFile::of)

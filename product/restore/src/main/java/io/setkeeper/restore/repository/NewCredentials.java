@@ -171,10 +171,9 @@ public final class NewCredentials {
             .map(Container::name)
             .toList();
     new PodEditor.NamedList(pod.pod(), "containers")
-        .removeIf(
-            it ->
-                !needed.contains(Json.text(it, "name"))
-                    && pod.neededBy(it).stream().map(Entry::whole).anyMatch(replaced::contains));
+        .removeIf(it ->
+            !needed.contains(Json.text(it, "name"))
+                && pod.neededBy(it).stream().map(Entry::whole).anyMatch(replaced::contains));
     pod.editor()
         .removeUnmountedVolumes(
             it -> pod.ofVolume(it).anyMatch(entry -> entry.kind() == Kind.SECRET));
@@ -213,12 +212,11 @@ public final class NewCredentials {
   private void carryOver(Entry entry) {
     contents.offer(entry.whole(), "");
     old.values(entry)
-        .forEach(
-            (key, value) -> {
-              if (entry.kind() == Kind.CONFIG_MAP || key.equals(entry.key())) {
-                contents.offer(entry.with(key), value.contains("PRIVATE KEY") ? "" : value);
-              }
-            });
+        .forEach((key, value) -> {
+          if (entry.kind() == Kind.CONFIG_MAP || key.equals(entry.key())) {
+            contents.offer(entry.with(key), value.contains("PRIVATE KEY") ? "" : value);
+          }
+        });
   }
 
   /**

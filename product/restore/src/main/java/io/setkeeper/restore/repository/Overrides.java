@@ -42,9 +42,8 @@ public record Overrides(
     PodEditor pod = PodEditor.of(statefulSet);
     pod.pod().sidecars().stream()
         .limit(1)
-        .forEach(
-            sidecar ->
-                sidecarImage.ifPresent(image -> sidecar.tree().asObject().put("image", image)));
+        .forEach(sidecar ->
+            sidecarImage.ifPresent(image -> sidecar.tree().asObject().put("image", image)));
     pod.initContainers().items().stream()
         .filter(BackupContainer::installsProgram)
         .forEach(init -> backupImage.ifPresent(image -> init.put("image", image)));

@@ -33,11 +33,10 @@ public record OwnRepository(RepositoryAddress address, RepositorySecret secret) 
     ObjectNode statefulSet = kube.find(set.ref()).orElseThrow(set::gone);
     ObjectNode container =
         BackupContainer.in(statefulSet)
-            .orElseThrow(
-                () ->
-                    new CommandException(
-                        "statefulset/%s has no backups".formatted(set.name()),
-                        "Enable them: docs/backup/configure.md"));
+            .orElseThrow(() ->
+                new CommandException(
+                    "statefulset/%s has no backups".formatted(set.name()),
+                    "Enable them: docs/backup/configure.md"));
     ContainerVariables.Sources sources = SidecarSecrets.readable(kube, set.namespace());
     Map<String, String> all = new HashMap<>(BackupVariables.of(container, sources).values());
     all.values().removeIf(ContainerVariables.UNKNOWN::equals);
@@ -57,14 +56,13 @@ public record OwnRepository(RepositoryAddress address, RepositorySecret secret) 
             value.apply(RepositoryVariables.ADDRESS).orElseThrow(() -> unreadable(set, "address")));
     Map<String, String> variables = new HashMap<>();
     Map<String, String> files = new HashMap<>();
-    all.forEach(
-        (name, text) -> {
-          if (address.uses(name, false) && RepositoryAddress.namesFile(name)) {
-            file.apply(name).ifPresent(it -> files.put(name, it));
-          } else if (address.uses(name, false)) {
-            variables.put(name, text);
-          }
-        });
+    all.forEach((name, text) -> {
+      if (address.uses(name, false) && RepositoryAddress.namesFile(name)) {
+        file.apply(name).ifPresent(it -> files.put(name, it));
+      } else if (address.uses(name, false)) {
+        variables.put(name, text);
+      }
+    });
     Optional<String> password = value.apply(RepositoryVariables.PASSWORD);
     // A sandbox's directory contains its password.
     if (password.isEmpty() && address.directory().isEmpty()) {

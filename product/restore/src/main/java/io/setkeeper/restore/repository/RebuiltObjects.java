@@ -130,11 +130,8 @@ record RebuiltObjects(LostSet lost, ObjectNode statefulSet, SecretsAndConfigMaps
 
   private List<Manifest> manifests(Stream<ObjectNode> objects) {
     return objects
-        .flatMap(
-            it ->
-                Ref.of(it, Json.namespace(statefulSet))
-                    .map(ref -> new Manifest("", ref, it))
-                    .stream())
+        .flatMap(it ->
+            Ref.of(it, Json.namespace(statefulSet)).map(ref -> new Manifest("", ref, it)).stream())
         .toList();
   }
 }

@@ -208,10 +208,9 @@ public record RepositorySecret(
       env.add(variable);
     }
     // A restore would fall back to the second repository, in which anything can be forged.
-    receivedBefore.ifPresent(
-        cutoff ->
-            env.remove(it -> it.startsWith(RepositoryVariables.SECOND))
-                .put(PodEditor.variable(Repository.RECEIVED_BEFORE, cutoff.toString())));
+    receivedBefore.ifPresent(cutoff ->
+        env.remove(it -> it.startsWith(RepositoryVariables.SECOND))
+            .put(PodEditor.variable(Repository.RECEIVED_BEFORE, cutoff.toString())));
     mountFiles(container, pod, BackupContainer.RESTORE_FILES, secret, asFiles);
   }
 
@@ -250,13 +249,12 @@ public record RepositorySecret(
             .filter(it -> pod.ofVolume(Json.text(it, "name")).anyMatch(isLost))
             .toList();
     PodEditor.mounts(container).removeIf(lost::contains);
-    KEY_FILES.forEach(
-        (variable, together) -> {
-          String file = backup.variable(variable).orElse("");
-          if (lost.stream().anyMatch(it -> file.startsWith(Json.text(it, "mountPath")))) {
-            PodEditor.env(container).remove(it -> it.matches(together));
-          }
-        });
+    KEY_FILES.forEach((variable, together) -> {
+      String file = backup.variable(variable).orElse("");
+      if (lost.stream().anyMatch(it -> file.startsWith(Json.text(it, "mountPath")))) {
+        PodEditor.env(container).remove(it -> it.matches(together));
+      }
+    });
   }
 
   /** Only the names, because the values are secrets. */

@@ -117,14 +117,13 @@ public record RepositorySource(
     }
     notes
         .storedKeys()
-        .ifPresent(
-            it ->
-                hints.add(
-                    RestoreReason.STORED_KEYS.with(
-                        it,
-                        sets.stream()
-                            .map(set -> set.original().set().name())
-                            .collect(Collectors.joining(" ")))));
+        .ifPresent(it ->
+            hints.add(
+                RestoreReason.STORED_KEYS.with(
+                    it,
+                    sets.stream()
+                        .map(set -> set.original().set().name())
+                        .collect(Collectors.joining(" ")))));
     boolean hasIdentity =
         read().backup().map(Container::of).flatMap(BackupIdentity::storage).isPresent();
     if (!readOnly && hasIdentity && notes.storedKeys().isEmpty()) {
@@ -146,9 +145,8 @@ public record RepositorySource(
     return sets.getFirst()
         .notes()
         .leaked()
-        .map(
-            it ->
-                new LeakedCredentials(it.replaced(), users, it.backupSecrets(), it.inManifests()));
+        .map(it ->
+            new LeakedCredentials(it.replaced(), users, it.backupSecrets(), it.inManifests()));
   }
 
   /** The Secret in which the backups would keep the command's storage keys. */

@@ -119,11 +119,10 @@ record SandboxPodAdapter(String name, PodEntries pod, SecretsAndConfigMaps conte
     boolean hasRestartProbe = RestartProbe.isIn(Container.of(container));
     container
         .properties()
-        .removeIf(
-            field ->
-                field.getValue().isObject()
-                    && !field.getValue().findValues("exec").isEmpty()
-                    && !(hasRestartProbe && field.getKey().equals("livenessProbe")));
+        .removeIf(field ->
+            field.getValue().isObject()
+                && !field.getValue().findValues("exec").isEmpty()
+                && !(hasRestartProbe && field.getKey().equals("livenessProbe")));
     PodEditor.env(container).removeIf(this::isUnknown);
     new PodEditor.NamedList(container, "envFrom")
         .removeIf(source -> !PodEntries.required(source).allMatch(contents::has));

@@ -52,12 +52,11 @@ record SchedulingCheck(Kube kube) {
   private void checkExists(JsonNode statefulSet, String field, String collection) {
     Fields.optional(PodTemplate.of(statefulSet).spec(), field)
         .filter(name -> isMissing(collection + URLEncoder.encode(name, StandardCharsets.UTF_8)))
-        .ifPresent(
-            name -> {
-              throw new CommandException(
-                  "This cluster lacks the class of the pods' %s: %s".formatted(field, name),
-                  "Create it, or restore without it: --any-node");
-            });
+        .ifPresent(name -> {
+          throw new CommandException(
+              "This cluster lacks the class of the pods' %s: %s".formatted(field, name),
+              "Create it, or restore without it: --any-node");
+        });
   }
 
   private boolean isMissing(String path) {

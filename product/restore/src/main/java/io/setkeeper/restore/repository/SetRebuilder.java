@@ -144,11 +144,10 @@ public final class SetRebuilder {
     }
     leftOut.addAll(leaveOutUnprovided());
     pod.editor()
-        .removeUnmountedVolumes(
-            volume ->
-                backup.stream()
-                    .flatMap(it -> Container.of(it).volumeNames())
-                    .noneMatch(volume::equals));
+        .removeUnmountedVolumes(volume ->
+            backup.stream()
+                .flatMap(it -> Container.of(it).volumeNames())
+                .noneMatch(volume::equals));
     pod.containers().forEach(container -> needed.addAll(pod.neededBy(container)));
     checkAvailable(needed);
     Map<String, String> variablesForAuth = new HashMap<>(variables);
@@ -190,11 +189,10 @@ public final class SetRebuilder {
           .filter(_ -> variable.matches("\\w+"))
           .flatMap(path -> SecretEntry.ofFile(template.spec(), backup, path))
           .filter(it -> !pod.refersTo(Kind.SECRET.kind(), it.secret()))
-          .ifPresent(
-              it ->
-                  secrets.add(
-                      "%s --from-file=%s=\"${NEW_%s:?}\""
-                          .formatted(ShellWord.of(it.secret()), ShellWord.of(it.key()), variable)));
+          .ifPresent(it ->
+              secrets.add(
+                  "%s --from-file=%s=\"${NEW_%s:?}\""
+                      .formatted(ShellWord.of(it.secret()), ShellWord.of(it.key()), variable)));
     }
     return new LeakedCredentials(replaced, users, secrets, old.inManifests());
   }

@@ -132,14 +132,10 @@ public record StoredDeployment(
   /** What the set may use in the namespace that the user has prepared. */
   private List<JsonNode> existing(Kube kube) {
     return request.into().stream()
-        .flatMap(
-            namespace ->
-                Stream.of(
-                        Kind.SECRET,
-                        Kind.CONFIG_MAP,
-                        Kind.PERSISTENT_VOLUME_CLAIM,
-                        Kind.NETWORK_POLICY)
-                    .flatMap(kind -> typed(kind, kube.list(kind, namespace))))
+        .flatMap(namespace ->
+            Stream.of(
+                    Kind.SECRET, Kind.CONFIG_MAP, Kind.PERSISTENT_VOLUME_CLAIM, Kind.NETWORK_POLICY)
+                .flatMap(kind -> typed(kind, kube.list(kind, namespace))))
         .toList();
   }
 
@@ -155,10 +151,9 @@ public record StoredDeployment(
         PodTemplate.of(lost.getFirst().statefulSet())
             .serverFile("--tlsCertificateKeyFile")
             .map(SecretEntry::secret)
-            .filter(
-                name ->
-                    !request.readOnly()
-                        && lost.getFirst().beside(existing).given(Kind.SECRET, name).isEmpty());
+            .filter(name ->
+                !request.readOnly()
+                    && lost.getFirst().beside(existing).given(Kind.SECRET, name).isEmpty());
     List<JsonNode> secrets =
         members
             .flatMap(_ -> kube.listIfAllowed(Kind.SECRET, originalNamespace()))
@@ -248,13 +243,12 @@ public record StoredDeployment(
           .getFirst()
           .notes()
           .authority()
-          .flatMap(
-              it ->
-                  new IssuerCheck(
-                          lost.getFirst(),
-                          it.secret(),
-                          kube.findAt("/apis/cert-manager.io/v1").isPresent())
-                      .check())
+          .flatMap(it ->
+              new IssuerCheck(
+                      lost.getFirst(),
+                      it.secret(),
+                      kube.findAt("/apis/cert-manager.io/v1").isPresent())
+                  .check())
           .ifPresent(warnings);
     }
     return source;

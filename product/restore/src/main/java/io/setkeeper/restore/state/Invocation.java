@@ -43,10 +43,8 @@ public record Invocation(List<String> command, String process) {
     String machine = process.substring(0, process.indexOf('/') + 1);
     return Optional.of(other)
         .filter(it -> it.matches(Pattern.quote(machine) + "[0-9]{1,18}"))
-        .map(
-            it ->
-                !it.equals(process)
-                    && ProcessHandle.of(Long.parseLong(it.substring(machine.length())))
-                        .isPresent());
+        .map(it ->
+            !it.equals(process)
+                && ProcessHandle.of(Long.parseLong(it.substring(machine.length()))).isPresent());
   }
 }

@@ -56,11 +56,10 @@ public record RestoreStore(Kube kube) {
         .flatMap(RestoreState::of)
         .filter(it -> it.namespace().equals(state.namespace()))
         .filter(_ -> kube.find(milestone(state, FINISHED)).isEmpty())
-        .filter(
-            _ ->
-                kube.findIfAllowed(Kind.NAMESPACE, state.namespace())
-                    .filter(Json::terminating)
-                    .isEmpty());
+        .filter(_ ->
+            kube.findIfAllowed(Kind.NAMESPACE, state.namespace())
+                .filter(Json::terminating)
+                .isEmpty());
   }
 
   /** Stores a new restore. Its namespace must exist. */

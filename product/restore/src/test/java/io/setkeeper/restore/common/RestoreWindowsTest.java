@@ -97,9 +97,8 @@ class RestoreWindowsTest {
 
   @Test
   void anEmptyRepositoryHasNoLatestSecond() {
-    assertThatThrownBy(
-            () ->
-                choose(new RestoreSource.Archive(List.of(), true, true, Optional.empty()), LATEST))
+    assertThatThrownBy(() ->
+            choose(new RestoreSource.Archive(List.of(), true, true, Optional.empty()), LATEST))
         .isInstanceOf(BlockedException.class);
   }
 

@@ -14,7 +14,8 @@ class RestoringPodTest {
         Json.parse(
             """
             {"status": {"initContainerStatuses": [
-              {"name": "backup-program", "state": %s}, {"name": "restore", "state": %s}]}}"""
+              {"name": "backup-program", "state": %s}, {"name": "restore", "state": %s}]}}\
+            """
                 .formatted(program, restore)));
   }
 
@@ -68,7 +69,8 @@ class RestoringPodTest {
             Json.parse(
                 """
                 {"status": {"conditions": [
-                  {"type": "PodScheduled", "status": "False", "message": "unbound claims"}]}}"""));
+                  {"type": "PodScheduled", "status": "False", "message": "unbound claims"}]}}\
+                """));
 
     assertThat(pod.result())
         .isEqualTo(new StepResult.Waiting(RestoreReason.UNSCHEDULED.with("unbound claims")));

@@ -55,7 +55,8 @@ class InPlaceProcedureTest {
            'volumeMounts': [{'name': 'data', 'mountPath': '/data/db'}]},
           {'name': 'backup', 'image': 'mongo', 'command': ['java'],
            'resources': {'requests': {'cpu': '50m'}, 'limits': {'memory': '1Gi'}},
-           'env': [{'name': 'SETKEEPER_BACKUP_OF', 'value': 'shop/db'}]}]}}}}""";
+           'env': [{'name': 'SETKEEPER_BACKUP_OF', 'value': 'shop/db'}]}]}}}}\
+      """;
   private static final String READY =
       "'status': {'conditions': [{'type': 'Ready', 'status': 'True'}]}";
   private static final String NO_ROOM =
@@ -462,7 +463,8 @@ class InPlaceProcedureTest {
         """
         {'spec': {'claimRef': {'uid': '%s'}, 'persistentVolumeReclaimPolicy': 'Delete',
           'nodeAffinity': {'required': {'nodeSelectorTerms': [
-            {'matchExpressions': [{'key': 'zone', 'operator': 'In', 'values': ['%s']}]}]}}}}"""
+            {'matchExpressions': [{'key': 'zone', 'operator': 'In', 'values': ['%s']}]}]}}}}\
+        """
             .formatted(Json.uid(get(PVC, pvc)), zone));
   }
 

@@ -78,12 +78,11 @@ final class ModelCluster {
       spec.withObject("/selector/matchLabels").put("app", "db");
       spec.putObject("persistentVolumeClaimRetentionPolicy").put("whenScaled", "Delete");
       part.claimTemplates()
-          .forEach(
-              it ->
-                  spec.withArray("volumeClaimTemplates")
-                      .addObject()
-                      .putObject("metadata")
-                      .put("name", it));
+          .forEach(it ->
+              spec.withArray("volumeClaimTemplates")
+                  .addObject()
+                  .putObject("metadata")
+                  .put("name", it));
     }
     for (MongoSet set : sets) {
       IntStream.rangeClosed(0, set.replicas())
@@ -238,9 +237,8 @@ final class ModelCluster {
         () ->
             all(Kind.POD).stream()
                 .filter(it -> isRouter(it) && !Json.terminating(it) && hasTime.get())
-                .forEach(
-                    router ->
-                        running().stream().findFirst().ifPresent(it -> router.put("content", it))),
+                .forEach(router ->
+                    running().stream().findFirst().ifPresent(it -> router.put("content", it))),
         () -> all(PVC).stream().filter(_ -> hasTime.get()).forEach(this::syncPvc),
         () -> {
           List<String> claimUids = all(PVC).stream().map(Json::uid).toList();
@@ -298,12 +296,11 @@ final class ModelCluster {
         (wanted.isEmpty() ? all(PV).stream() : objects.find(path(PV, wanted)).stream())
             .filter(it -> Json.text(it, "spec", "claimRef", "name").equals(Json.name(pvc)))
             .filter(it -> !wanted.isEmpty() || !Json.has(it, "spec", "volumeAttributesClassName"))
-            .filter(
-                it ->
-                    SwitchObjects.boundUid(it).equals(Json.uid(pvc))
-                        || (isPending
-                            && SwitchObjects.isIn("Available", it)
-                            && SwitchObjects.boundUid(it).isEmpty()))
+            .filter(it ->
+                SwitchObjects.boundUid(it).equals(Json.uid(pvc))
+                    || (isPending
+                        && SwitchObjects.isIn("Available", it)
+                        && SwitchObjects.boundUid(it).isEmpty()))
             .findFirst();
     if (volume.isPresent()) {
       bind(pvc, volume.get());

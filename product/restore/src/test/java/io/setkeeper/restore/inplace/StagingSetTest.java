@@ -108,9 +108,9 @@ class StagingSetTest {
     ObjectNode policy =
         Json.parse(
             """
-        {"metadata": {"name": "s3"}, "spec": {"policyTypes": ["Egress"], "egress": [{"ports": [{"port": 443}]}],
-         "podSelector": {"matchLabels": {"app.kubernetes.io/instance": "db"}}}}
-        """);
+            {"metadata": {"name": "s3"}, "spec": {"policyTypes": ["Egress"], "egress": [{"ports": [{"port": 443}]}],
+             "podSelector": {"matchLabels": {"app.kubernetes.io/instance": "db"}}}}
+            """);
 
     ObjectNode copy = staging.egressPolicy(policy).orElseThrow();
 

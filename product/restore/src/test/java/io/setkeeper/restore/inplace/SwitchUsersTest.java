@@ -72,7 +72,8 @@ class SwitchUsersTest {
     String stored =
         """
         {"parts":[{"side":"PREVIOUS","set":"shop","users":"1 id 1 20 3 a:1:m","revoked":["a"],
-        "since":"","progress":"ON_VOLUMES"}]}""";
+        "since":"","progress":"ON_VOLUMES"}]}\
+        """;
 
     SwitchUsers users = RestoreState.parse(stored, SwitchUsers.class).orElseThrow();
 

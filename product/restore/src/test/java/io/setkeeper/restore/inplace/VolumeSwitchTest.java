@@ -385,11 +385,10 @@ class VolumeSwitchTest {
     assertThat(seen.volumes().values()).map(SwitchObjects::reclaimPolicy).containsOnly("Delete");
     assertThat(seen.pvcs())
         .hasSameSizeAs(data)
-        .allMatch(
-            it ->
-                SwitchObjects.isIn("Bound", it)
-                    && !Json.terminating(it)
-                    && !SwitchObjects.hasFence(it));
+        .allMatch(it ->
+            SwitchObjects.isIn("Bound", it)
+                && !Json.terminating(it)
+                && !SwitchObjects.hasFence(it));
     assertThat(seen.memberPvcs())
         .hasSize((int) data.stream().filter(side.word()::equals).count())
         .map(Meta::labels)

@@ -57,7 +57,8 @@ class BackupContainerTest {
               "volumeMounts": [{"name": "data", "mountPath": "/data/db"}]},
              {"name": "sidecar", "image": "setkeeper"}]}},
            "volumeClaimTemplates": [{"metadata": {"name": "data"}}]},
-         "status": {"replicas": 3}}"""
+         "status": {"replicas": 3}}\
+        """
             .formatted(options));
   }
 
@@ -172,7 +173,8 @@ class BackupContainerTest {
             """
             {"metadata": {"name": "mongo", "namespace": "shop", "resourceVersion": "7"},
              "spec": {"clusterIP": "10.0.0.7", "clusterIPs": ["10.0.0.7"], "type": "NodePort",
-               "selector": {"role": "mongo"}, "ports": [{"port": 27017, "nodePort": 30017}]}}""");
+               "selector": {"role": "mongo"}, "ports": [{"port": 27017, "nodePort": 30017}]}}\
+            """);
 
     RestoreManifests restored =
         restored(
@@ -226,7 +228,8 @@ class BackupContainerTest {
                  "env": [{"name": "SETKEEPER_BACKUP_OF", "value": "$(SETKEEPER_NAMESPACE)/mongo"}],
                  "envFrom": [{"secretRef": {"name": "mongo-backup"}}],
                  "volumeMounts": [{"name": "data", "mountPath": "/data/db", "readOnly": true},
-                   {"name": "program", "mountPath": "/opt/setkeeper", "readOnly": true}]}"""));
+                   {"name": "program", "mountPath": "/opt/setkeeper", "readOnly": true}]}\
+                """));
     pod.putArray("initContainers")
         .add(Json.parse("{\"name\": \"keeper\", \"restartPolicy\": \"Always\"}"))
         .add(Json.parse("{\"name\": \"backup-program\", \"image\": \"setkeeper/backup\"}"));
@@ -256,14 +259,16 @@ class BackupContainerTest {
         Json.parse(
             """
             {"metadata": {"name": "shop", "labels": {"team": "db",
-              "pod-security.kubernetes.io/enforce": "restricted"}}, "spec": {"finalizers": []}}""");
+              "pod-security.kubernetes.io/enforce": "restricted"}}, "spec": {"finalizers": []}}\
+            """);
     ObjectNode account =
         Json.parse("{\"metadata\": {\"name\": \"keeper\"}, \"secrets\": [{\"name\": \"token\"}]}");
     ObjectNode binding =
         Json.parse(
             """
             {"metadata": {"name": "keeper"}, "roleRef": {"kind": "Role", "name": "keeper"},
-             "subjects": [{"kind": "ServiceAccount", "name": "keeper", "namespace": "shop"}]}""");
+             "subjects": [{"kind": "ServiceAccount", "name": "keeper", "namespace": "shop"}]}\
+            """);
 
     RestoreManifests restored =
         restored(

@@ -515,9 +515,8 @@ class CompleteSetTest {
     assertThat(restore.variable(BackupSettings.RESTORE_RECEIVED_TO)).contains("1500");
     assertThat(restore.hasVariable(BackupSettings.RESTORE_TO)).isFalse();
     assertThat(restored)
-        .filteredOn(
-            it ->
-                it.path("data").has("RESTIC_PASSWORD") || it.path("data").has("RESTIC_REPOSITORY"))
+        .filteredOn(it ->
+            it.path("data").has("RESTIC_PASSWORD") || it.path("data").has("RESTIC_REPOSITORY"))
         .map(CompleteSetTest::id)
         .containsExactly("Secret/shop-restore-repository");
     LeakedCredentials known = leaked.orElseThrow();

@@ -50,7 +50,8 @@ class DestinationTest {
            "spec": {"selector": {"matchLabels": {"role": "mongo"}},
              "serviceName": "mongo", "volumeClaimTemplates": [{"metadata": {"name": "data"}}],
              "template": {"metadata": {"labels": {"role": "mongo"}}, "spec": {"containers": [
-               {"name": "mongo", "image": "mongo", "command": ["mongod", "--replSet", "rs0"]}]}}}}""");
+               {"name": "mongo", "image": "mongo", "command": ["mongod", "--replSet", "rs0"]}]}}}}\
+          """);
   private final RestoreManifests restored =
       new RestoreManifests(
           "mine", statefulSet, List.of(copy(Kind.SECRET, "key"), copy(Kind.NETWORK_POLICY, "all")));
@@ -207,7 +208,8 @@ class DestinationTest {
     hasStatefulSet(
         """
         {'selector': {'matchLabels': {'role': 'mongo'}, 'matchExpressions': [{'key': 'env', 'operator': 'Exists'}]},
-         'template': {'metadata': {'labels': {'role': 'cache'}}}}""");
+         'template': {'metadata': {'labels': {'role': 'cache'}}}}\
+        """);
 
     assertThat(destination.create(parts(restored))).hasSize(3);
   }

@@ -55,11 +55,10 @@ class ObjectCopiesTest {
             copies.of(List.of(object(Kind.SECRET, ""))).getFirst().object());
 
     assertThat(all)
-        .allSatisfy(
-            copy -> {
-              assertThat(Meta.labels(copy)).containsOnlyKeys("team");
-              assertThat(Fields.strings(copy, "metadata", "annotations")).isEmpty();
-            });
+        .allSatisfy(copy -> {
+          assertThat(Meta.labels(copy)).containsOnlyKeys("team");
+          assertThat(Fields.strings(copy, "metadata", "annotations")).isEmpty();
+        });
   }
 
   @Test

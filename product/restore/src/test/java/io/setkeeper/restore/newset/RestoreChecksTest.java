@@ -45,7 +45,8 @@ class RestoreChecksTest {
             "volumeMounts": [{"name": "ca", "mountPath": "/etc/ca/"},
                              {"name": "ca", "mountPath": "/etc/sub/", "subPath": "tls"},
                              {"name": "ca", "mountPath": "/etc/dir/", "subPath": "tls/"}]}],
-         "volumes": [{"name": "ca", VOLUME}]}}}}""";
+         "volumes": [{"name": "ca", VOLUME}]}}}}\
+      """;
 
   @AutoClose private final ProcedureFixture fixture = new ProcedureFixture();
   private final FakeApi api = fixture.api();
@@ -59,9 +60,8 @@ class RestoreChecksTest {
   private Optional<StepReason> refusal(String volume, String into, String account)
       throws InterruptedException {
     ObjectNode secret = Meta.create("v1", "Secret", "shop", "backup");
-    variables.forEach(
-        (name, value) ->
-            Json.with(secret, "data").put(name, value.getBytes(StandardCharsets.UTF_8)));
+    variables.forEach((name, value) ->
+        Json.with(secret, "data").put(name, value.getBytes(StandardCharsets.UTF_8)));
     String statefulSet = set.replace("VOLUME", volume);
     var _ =
         api.with("GET /apis/apps/v1/namespaces/shop/statefulsets/mongo", statefulSet)
@@ -78,10 +78,8 @@ class RestoreChecksTest {
             Optional.of(account).filter(it -> !it.isEmpty()),
             Optional.empty());
     StepResult result =
-        new Operation(
-                () ->
-                    RestoreTest.restore(
-                        kube, MongoSet.of(Json.parse(statefulSet)).orElseThrow(), request))
+        new Operation(() ->
+            RestoreTest.restore(kube, MongoSet.of(Json.parse(statefulSet)).orElseThrow(), request))
             .step();
     assertThat(api.requests()).allMatch(it -> it.startsWith("GET"));
     return result instanceof StepResult.Blocked it ? Optional.of(it.why()) : Optional.empty();

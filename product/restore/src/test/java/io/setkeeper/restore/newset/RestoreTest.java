@@ -64,7 +64,8 @@ public class RestoreTest {
            {"name": "mongo", "image": "mongo", "command": ["mongod", "--replSet", "rs0"],
             "volumeMounts": [{"name": "data", "mountPath": "/data/db"}]},
            {"name": "backup", "image": "mongo", "command": ["java"],
-            "env": [{"name": "SETKEEPER_BACKUP_OF", "value": "shop/mongo"}]}]}}}}""";
+            "env": [{"name": "SETKEEPER_BACKUP_OF", "value": "shop/mongo"}]}]}}}}\
+      """;
 
   private static final StepResult WAITING =
       new StepResult.Running(List.of(), RestoreProcedure.POLL_INTERVAL);
@@ -213,8 +214,9 @@ public class RestoreTest {
         POD,
         Json.parse(
             """
-        {"status": {"phase": "Failed", "reason": "Evicted",
-          "initContainerStatuses": [{"name": "restore", "state": {"terminated": {"exitCode": 143}}}]}}"""));
+            {"status": {"phase": "Failed", "reason": "Evicted",
+              "initContainerStatuses": [{"name": "restore", "state": {"terminated": {"exitCode": 143}}}]}}\
+            """));
     assertReports(ResumeReason.EVICTED.with("mongo-0"));
     hasPod(RUNNING);
     assertReports(RestoreReason.LOG.with("Fetching"));
@@ -295,8 +297,9 @@ public class RestoreTest {
         api.with(
             "GET " + NAMESPACE + "/pods",
             """
-        {"items": [{"metadata": {"name": "mongo-1"}, "status": {"initContainerStatuses": [
-          {"name": "restore", "lastState": {"terminated": {"exitCode": 1, "message": "%s"}}}]}}]}"""
+            {"items": [{"metadata": {"name": "mongo-1"}, "status": {"initContainerStatuses": [
+              {"name": "restore", "lastState": {"terminated": {"exitCode": 1, "message": "%s"}}}]}}]}\
+            """
                 .formatted(
                     RestoreProtocol.OTHER_DATA + ". If the data is that of the restored set"));
 
@@ -338,7 +341,8 @@ public class RestoreTest {
     String pvcs = "GET /api/v1/namespaces/shop/persistentvolumeclaims";
     String pvc =
         """
-        {"metadata": {"name": "%s"}, "spec": {"resources": {"requests": {"storage": "%s"}}}}""";
+        {"metadata": {"name": "%s"}, "spec": {"resources": {"requests": {"storage": "%s"}}}}\
+        """;
     var _ =
         api.with(
             pvcs,
@@ -365,9 +369,10 @@ public class RestoreTest {
         api.with(
             "GET /apis/networking.k8s.io/v1/namespaces/shop/networkpolicies",
             """
-        {"items": [{"metadata": {"name": "all"}, "spec": {"podSelector": {}}},
-          {"metadata": {"name": "web"},
-           "spec": {"podSelector": {"matchExpressions": [{"key": "web", "operator": "Exists"}]}}}]}""");
+            {"items": [{"metadata": {"name": "all"}, "spec": {"podSelector": {}}},
+              {"metadata": {"name": "web"},
+               "spec": {"podSelector": {"matchExpressions": [{"key": "web", "operator": "Exists"}]}}}]}\
+            """);
 
     assertThat(new ReferencedObjects(kube, "shop").of(Json.parse(SET)))
         .map(it -> it.ref().name())
@@ -389,10 +394,8 @@ public class RestoreTest {
   @Test
   void aPlanNeedsNeitherARunningSandboxNorTheLastMinuteOfTheOplog() {
     Plan plan =
-        new Operation(
-                () ->
-                    new RestoreProcedure(
-                        Optional.empty(), stored(SECOND.minusSeconds(9)), REQUEST, CLOCK))
+        new Operation(() ->
+            new RestoreProcedure(Optional.empty(), stored(SECOND.minusSeconds(9)), REQUEST, CLOCK))
             .plan();
 
     assertThat(plan.steps())
@@ -418,10 +421,9 @@ public class RestoreTest {
     AtomicReference<Instant> now = new AtomicReference<>(NOW);
     InstantSource clock = now::get;
     Operation slow =
-        new Operation(
-            () ->
-                new RestoreProcedure(
-                    Optional.of(kube), stored(NOW), REQUEST, clock.withZone(ZoneOffset.UTC)));
+        new Operation(() ->
+            new RestoreProcedure(
+                Optional.of(kube), stored(NOW), REQUEST, clock.withZone(ZoneOffset.UTC)));
     createTheCopy(slow);
     assertThat(slow.step()).isEqualTo(WAITING);
 

@@ -187,13 +187,12 @@ class RestoredCredentialsTest {
   private void assertPodsCanStart(StartedRestore restore) {
     for (Ref set : restore.statefulSets()) {
       assertThat(new PodReferences(PodTemplate.of(kube.find(set).orElseThrow()).spec()).required())
-          .allSatisfy(
-              it -> {
-                ObjectNode object = kube.find(restore.ref(it.kind(), it.name())).orElseThrow();
-                assertThat(it.key().isEmpty() || object.findValue(it.key()) != null)
-                    .as("%s", it)
-                    .isTrue();
-              });
+          .allSatisfy(it -> {
+            ObjectNode object = kube.find(restore.ref(it.kind(), it.name())).orElseThrow();
+            assertThat(it.key().isEmpty() || object.findValue(it.key()) != null)
+                .as("%s", it)
+                .isTrue();
+          });
     }
   }
 
@@ -221,11 +220,10 @@ class RestoredCredentialsTest {
 
   private List<String> secrets(String namespace) {
     return kube.list(Kind.SECRET, namespace).stream()
-        .flatMap(
-            secret ->
-                Stream.of("data", "stringData")
-                    .flatMap(it -> Fields.strings(secret, it).keySet().stream())
-                    .flatMap(key -> new SecretData(secret).text(key).stream()))
+        .flatMap(secret ->
+            Stream.of("data", "stringData")
+                .flatMap(it -> Fields.strings(secret, it).keySet().stream())
+                .flatMap(key -> new SecretData(secret).text(key).stream()))
         .toList();
   }
 

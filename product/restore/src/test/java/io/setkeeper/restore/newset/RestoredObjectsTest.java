@@ -106,10 +106,9 @@ class RestoredObjectsTest {
     api.with("POST /api/v1/namespaces/prod/configmaps", ApiResponse.NOT_FOUND);
     RestoreSource source = source(objects, command, namespace);
     Operation restore =
-        new Operation(
-            () ->
-                new RestoreProcedure(
-                    Optional.of(kube), source, request, CLOCK.withZone(ZoneOffset.UTC)));
+        new Operation(() ->
+            new RestoreProcedure(
+                Optional.of(kube), source, request, CLOCK.withZone(ZoneOffset.UTC)));
     assertThat(restore.plan().blocked()).isEmpty();
     assertThat(api.requests()).allMatch(it -> it.startsWith("GET"));
     assertThat(restore.step()).isInstanceOf(StepResult.Begun.class);
@@ -159,12 +158,10 @@ class RestoredObjectsTest {
     }
     List<LostSet> lost =
         sets.stream()
-            .map(
-                it -> {
-                  BackupContainer.removeRestore(it);
-                  return new LostSet(
-                      it, List.of(), Map.of("MONGODB_USERNAME", "ann"), Json.object());
-                })
+            .map(it -> {
+              BackupContainer.removeRestore(it);
+              return new LostSet(it, List.of(), Map.of("MONGODB_USERNAME", "ann"), Json.object());
+            })
             .toList();
     SetRebuilder.Options options =
         new SetRebuilder.Options(

@@ -159,11 +159,10 @@ class ShardedRestoreTest {
         .map(MongodOption::value)
         .containsOnlyOnce("ttlMonitorEnabled=false");
     assertThat(parts)
-        .allSatisfy(
-            part ->
-                assertThat(server(part.manifests().statefulSet()).options())
-                    .map(MongodOption::flag)
-                    .containsOnlyOnce("--tlsAllowInvalidHostnames"));
+        .allSatisfy(part ->
+            assertThat(server(part.manifests().statefulSet()).options())
+                .map(MongodOption::flag)
+                .containsOnlyOnce("--tlsAllowInvalidHostnames"));
   }
 
   @Test
@@ -197,7 +196,8 @@ class ShardedRestoreTest {
     String pod =
         """
         {"status": {"initContainerStatuses": [{"name": "restore", "lastState":
-          {"terminated": {"exitCode": 1, "message": "SETKEEPER_RESTORE_AS is not set"}}}]}}""";
+          {"terminated": {"exitCode": 1, "message": "SETKEEPER_RESTORE_AS is not set"}}}]}}\
+        """;
     assertThat(new RestoringPod(Json.parse(pod)).result().toString()).contains("OLD_BACKUP_IMAGE");
   }
 
@@ -281,13 +281,9 @@ class ShardedRestoreTest {
     ClusterBackups backups = live().archive().cluster().orElseThrow();
     List<LostSet> lost =
         Stream.of("shop-config", "shop-shard-0")
-            .map(
-                name ->
-                    new LostSet(
-                        statefulSet(name),
-                        List.of(),
-                        Map.of("MONGODB_USERNAME", "ann"),
-                        Json.object()))
+            .map(name ->
+                new LostSet(
+                    statefulSet(name), List.of(), Map.of("MONGODB_USERNAME", "ann"), Json.object()))
             .toList();
     SetRebuilder.Options wish =
         new SetRebuilder.Options(

@@ -23,7 +23,8 @@ class ShardedSetTest {
   private static final String CONFIG_MAP =
       """
       {"metadata": {"name": "conf"},
-       "data": {"mongod.conf": "sharding:\\n  clusterRole: shardsvr\\n"}}""";
+       "data": {"mongod.conf": "sharding:\\n  clusterRole: shardsvr\\n"}}\
+      """;
 
   private static String statefulSet(String option) {
     return """
@@ -32,7 +33,8 @@ class ShardedSetTest {
        "containers": [{"name": "mongo", "image": "mongo",
          "command": ["mongod", "--replSet", "rs0", "%s"],
          "volumeMounts": [{"name": "conf", "mountPath": "/etc/mongo"}]}],
-       "volumes": [{"name": "conf", "configMap": {"name": "conf"}}]}}}}"""
+       "volumes": [{"name": "conf", "configMap": {"name": "conf"}}]}}}}\
+    """
         .formatted(option);
   }
 
@@ -67,7 +69,8 @@ class ShardedSetTest {
     String pod =
         """
         {"status": {"initContainerStatuses": [{"name": "restore",
-          "lastState": {"terminated": {"exitCode": 1, "message": "Applying the oplog\\n%s\\n"}}}]}}"""
+          "lastState": {"terminated": {"exitCode": 1, "message": "Applying the oplog\\n%s\\n"}}}]}}\
+        """
             .formatted(RestoreProtocol.SHARDED_DATA);
 
     assertThat(new RestoringPod(Json.parse(pod)).result())

@@ -84,10 +84,9 @@ class StoredChoiceTest {
                 it.descriptions(),
                 Stream.concat(it.topologies().stream(), Stream.of(id)).toList()));
     Stream.of(shards)
-        .forEach(
-            it ->
-                topologies.put(
-                    id, new Topology("shop", List.of(new Topology.Shard(it, it, 0)), List.of())));
+        .forEach(it ->
+            topologies.put(
+                id, new Topology("shop", List.of(new Topology.Shard(it, it, 0)), List.of())));
   }
 
   private void isolate(Optional<String> suspicion) {

@@ -14,7 +14,8 @@ class RestoreStateTest {
       """
       {"id":"a1","mode":"NEW_SET","sourceNamespace":"shop","source":"statefulset/db",\
       "namespace":"mine","time":"2026-12-17T14:03:00Z","command":["restore","--to","latest"],\
-      "objects":[],"details":{"credentials":"","pods":"db-0","sets":"db"}}""";
+      "objects":[],"details":{"credentials":"","pods":"db-0","sets":"db"}}\
+      """;
 
   private static Optional<RestoreState> read(String json) {
     ObjectNode map = Meta.create("v1", "ConfigMap", "mine", "setkeeper-restore-a1");

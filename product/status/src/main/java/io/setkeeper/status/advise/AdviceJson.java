@@ -28,13 +28,12 @@ public final class AdviceJson {
     finding.commands().forEach(json.putArray("commands")::add);
     finding
         .index()
-        .ifPresent(
-            it ->
-                json.putObject("index")
-                    .put("namespace", it.namespace())
-                    .set("key", it.key())
-                    .set("options", it.options())
-                    .put("command", it.command()));
+        .ifPresent(it ->
+            json.putObject("index")
+                .put("namespace", it.namespace())
+                .set("key", it.key())
+                .set("options", it.options())
+                .put("command", it.command()));
     return json;
   }
 

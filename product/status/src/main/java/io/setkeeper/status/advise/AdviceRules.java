@@ -113,10 +113,9 @@ record AdviceRules(List<SetSample> sets, boolean isWhole, Instant since, Instant
     return log.period()
         .map(it -> clamped(it.from()))
         .filter(earliest -> earliest.plus(Duration.ofMinutes(2)).isBefore(from))
-        .map(
-            earliest ->
-                "some logs cover %s, and those operations count too. The others have been rotated, or their pods are newer"
-                    .formatted(DurationText.rounded(Duration.between(earliest, now))));
+        .map(earliest ->
+            "some logs cover %s, and those operations count too. The others have been rotated, or their pods are newer"
+                .formatted(DurationText.rounded(Duration.between(earliest, now))));
   }
 
   /** The members' clocks may differ from this machine's. */

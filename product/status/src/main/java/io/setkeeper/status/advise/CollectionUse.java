@@ -42,13 +42,12 @@ record CollectionUse(
     for (SetSample set : sets) {
       set.collections().stream()
           .collect(groupingBy(CollectionSample::namespace))
-          .forEach(
-              (namespace, samples) -> {
-                all.computeIfAbsent(namespace, _ -> new ArrayList<>()).addAll(samples);
-                if (samples.size() != set.dataMembers()) {
-                  incomplete.add(namespace);
-                }
-              });
+          .forEach((namespace, samples) -> {
+            all.computeIfAbsent(namespace, _ -> new ArrayList<>()).addAll(samples);
+            if (samples.size() != set.dataMembers()) {
+              incomplete.add(namespace);
+            }
+          });
     }
     // A shard that was not read, or only in part, may have any collection.
     for (SetSample set : sets) {
@@ -72,27 +71,25 @@ record CollectionUse(
         samples.stream()
             .flatMap(it -> it.indexes().stream())
             .collect(groupingBy(it -> Json.text(it, "name"), TreeMap::new, toList()));
-    byName.forEach(
-        (name, stats) -> {
-          Optional<Instant> since =
-              stats.stream().anyMatch(it -> it.has("building"))
-                  ? Optional.empty()
-                  : stats.stream()
-                      .map(it -> Instant.parse(Json.text(it, "accesses", "since", "$date")))
-                      .max(Comparator.naturalOrder());
-          long bytes = sum(samples, it -> it.path("indexSizes").path(name));
-          ExistingIndex index =
-              ExistingIndex.of(stats.getFirst().path("spec"), bytes, since, arrays(samples, name));
-          indexes.add(index);
-          if (stats.size() != samples.size()) {
-            return;
-          }
-          everywhere.add(index);
-          if (isComplete
-              && stats.stream().allMatch(it -> Json.number(it, 1, "accesses", "ops") == 0)) {
-            idle.add(index);
-          }
-        });
+    byName.forEach((name, stats) -> {
+      Optional<Instant> since =
+          stats.stream().anyMatch(it -> it.has("building"))
+              ? Optional.empty()
+              : stats.stream()
+                  .map(it -> Instant.parse(Json.text(it, "accesses", "since", "$date")))
+                  .max(Comparator.naturalOrder());
+      long bytes = sum(samples, it -> it.path("indexSizes").path(name));
+      ExistingIndex index =
+          ExistingIndex.of(stats.getFirst().path("spec"), bytes, since, arrays(samples, name));
+      indexes.add(index);
+      if (stats.size() != samples.size()) {
+        return;
+      }
+      everywhere.add(index);
+      if (isComplete && stats.stream().allMatch(it -> Json.number(it, 1, "accesses", "ops") == 0)) {
+        idle.add(index);
+      }
+    });
     CollectionSample first = samples.getFirst();
     return new CollectionUse(
         new CollectionFacts(

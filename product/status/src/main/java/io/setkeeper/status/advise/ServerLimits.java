@@ -114,10 +114,9 @@ record ServerLimits(ServerSample server, LoggedWaits logged) {
     Load load = server.load();
     long cache = load.cacheBytes();
     boolean isReading =
-        server.sustains(
-            it ->
-                it.bytesRead()
-                    >= (double) cache * (it.awaitingPages() >= 0.25 ? 0.002 : FAST_TURNOVER));
+        server.sustains(it ->
+            it.bytesRead()
+                >= (double) cache * (it.awaitingPages() >= 0.25 ? 0.002 : FAST_TURNOVER));
     double turnover = ratio((double) bytesRead(), (double) (cache * logged.period().toSeconds()));
     boolean wasBefore =
         bytesRead() >= 2 * cache && (turnover >= FAST_TURNOVER || logged.explains(reading(), 0.2));

@@ -153,10 +153,9 @@ record SetSampler(Probes probes, AdviceCommands commands, Map<String, MongodSpec
     probes
         .one(pod, "the threshold for slow operations", WorkloadProbe::slowThreshold)
         .filter(it -> it.path("slowms").asLong(0) > 100 || it.path("sampleRate").asDouble(1) < 1)
-        .map(
-            it ->
-                "mongod logs fewer slow operations than by default: slowms is %s, sampleRate %s"
-                    .formatted(it.path("slowms"), it.path("sampleRate")))
+        .map(it ->
+            "mongod logs fewer slow operations than by default: slowms is %s, sampleRate %s"
+                .formatted(it.path("slowms"), it.path("sampleRate")))
         .ifPresent(probes::note);
     return server.withOperations(probes.many(pod, "the operations", WorkloadProbe::operations));
   }

@@ -24,11 +24,9 @@ record UnloggedWork(SetSample set) {
     return set.servers().stream()
         .filter(it -> !it.isRouter() && it.sustains(UnloggedWork::isScanning))
         // A query that takes this long will be logged.
-        .filter(
-            it ->
-                it.operations().stream()
-                    .noneMatch(
-                        op -> op.has("planSummary") && op.path("secs_running").asLong(0) > 0))
+        .filter(it ->
+            it.operations().stream()
+                .noneMatch(op -> op.has("planSummary") && op.path("secs_running").asLong(0) > 0))
         .max(Comparator.comparingDouble(it -> it.load().examined()))
         .map(UnloggedWork::finding);
   }
@@ -67,15 +65,13 @@ record UnloggedWork(SetSample set) {
         .filter(it -> !it.isRouter())
         .filter(it -> it.load().after().path("version").asString("").matches("([89]|\\d\\d)\\..*"))
         .max(Comparator.comparingDouble(it -> it.load().everQueued()))
-        .map(
-            it ->
-                "the logs omit operations that only waited for locks, tickets or flow control"
-                    + (it.load().everQueued() < NOTICEABLE_SECONDS
-                        ? ""
-                        : ". On %s, such waits add up to %s since mongod started"
-                            .formatted(
-                                it.pod(),
-                                AdviceText.time(
-                                    Duration.ofSeconds((long) it.load().everQueued())))));
+        .map(it ->
+            "the logs omit operations that only waited for locks, tickets or flow control"
+                + (it.load().everQueued() < NOTICEABLE_SECONDS
+                    ? ""
+                    : ". On %s, such waits add up to %s since mongod started"
+                        .formatted(
+                            it.pod(),
+                            AdviceText.time(Duration.ofSeconds((long) it.load().everQueued())))));
   }
 }

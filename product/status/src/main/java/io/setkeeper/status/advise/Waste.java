@@ -110,10 +110,9 @@ final class Waste {
             .count();
     return Optional.of(count)
         .filter(it -> it > 0)
-        .map(
-            it ->
-                "%s had no use, but for less than a week, because a restart resets the counters"
-                    .formatted(it == 1 ? "1 index has" : it + " indexes have"));
+        .map(it ->
+            "%s had no use, but for less than a week, because a restart resets the counters"
+                .formatted(it == 1 ? "1 index has" : it + " indexes have"));
   }
 
   private static RankedFinding index(
@@ -146,15 +145,14 @@ final class Waste {
     record Files(String pod, boolean isPrimary, long free, long total) {}
     List<Files> sparse =
         set.servers().stream()
-            .map(
-                it -> {
-                  List<JsonNode> stats = set.spaces().getOrDefault(it.pod(), List.of());
-                  return new Files(
-                      it.pod(),
-                      it.isPrimary(),
-                      sum(stats, "totalFreeStorageSize"),
-                      sum(stats, "totalSize"));
-                })
+            .map(it -> {
+              List<JsonNode> stats = set.spaces().getOrDefault(it.pod(), List.of());
+              return new Files(
+                  it.pod(),
+                  it.isPrimary(),
+                  sum(stats, "totalFreeStorageSize"),
+                  sum(stats, "totalSize"));
+            })
             .filter(it -> it.free() >= Math.max(NOTICEABLE_BYTES, it.total() / 2))
             .sorted(Comparator.comparing(Files::isPrimary))
             .toList();

@@ -43,10 +43,9 @@ public record ClusterRepository(Kube kube, JsonNode statefulSet) {
     }
     theirs
         .keySet()
-        .removeIf(
-            name ->
-                !name.equals("RESTIC_PASSWORD")
-                    && (!address.uses(name, false) || RepositoryAddress.namesFile(name)));
+        .removeIf(name ->
+            !name.equals("RESTIC_PASSWORD")
+                && (!address.uses(name, false) || RepositoryAddress.namesFile(name)));
     Map<String, String> all = new HashMap<>(here.variables());
     all.keySet()
         .removeIf(name -> name.startsWith("RESTIC_PASSWORD") || name.equals("AWS_SESSION_TOKEN"));

@@ -89,18 +89,16 @@ public final class DirectRepositoryReader {
         .get(PASSWORD_FILE)
         .map(file -> read(PASSWORD_FILE, Path.of(file)).strip())
         .or(() -> environment.get(PASSWORD))
-        .or(
-            () ->
-                address
-                    .directory()
-                    .map(directory -> directory.resolve("password"))
-                    .filter(Files::exists)
-                    .map(file -> read("the password", file).strip()))
-        .orElseThrow(
-            () ->
-                new CommandException(
-                    "There is no password for the repository " + address,
-                    "Set %s, %s or %s".formatted(PASSWORD, PASSWORD_FILE, PASSWORD_COMMAND)));
+        .or(() ->
+            address
+                .directory()
+                .map(directory -> directory.resolve("password"))
+                .filter(Files::exists)
+                .map(file -> read("the password", file).strip()))
+        .orElseThrow(() ->
+            new CommandException(
+                "There is no password for the repository " + address,
+                "Set %s, %s or %s".formatted(PASSWORD, PASSWORD_FILE, PASSWORD_COMMAND)));
   }
 
   private String printedBy(String command) throws InterruptedException {

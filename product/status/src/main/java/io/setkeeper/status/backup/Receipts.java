@@ -55,10 +55,9 @@ public record Receipts(ReceivedBackups all, PullState state, Optional<Instant> r
   public Optional<String> suspicion(ReportText text) {
     return state
         .suspicion()
-        .map(
-            it ->
-                "The pull saw a suspicious change of its source, first seen %s: %s"
-                    .formatted(text.words(it.seen()), it.what()));
+        .map(it ->
+            "The pull saw a suspicious change of its source, first seen %s: %s"
+                .formatted(text.words(it.seen()), it.what()));
   }
 
   /** The lines for people about the repository. */
@@ -70,10 +69,9 @@ public record Receipts(ReceivedBackups all, PullState state, Optional<Instant> r
     suspicion(text).ifPresent(it -> lines.add("Warning: " + it));
     lines.add(
         receivedBefore
-            .map(
-                it ->
-                    "Ignoring %s received since %s."
-                        .formatted(Plural.of(hidden(), "snapshot"), text.words(it)))
+            .map(it ->
+                "Ignoring %s received since %s."
+                    .formatted(Plural.of(hidden(), "snapshot"), text.words(it)))
             .orElse(
                 "An intruder can forge any date, but not the time of receipt. To ignore all that arrived since the intrusion, add --received-before TIME."));
     return lines;
@@ -83,14 +81,13 @@ public record Receipts(ReceivedBackups all, PullState state, Optional<Instant> r
   List<List<String>> rows(List<BaseBackup> copies, ReportText text) {
     return copies.stream()
         .sorted(Comparator.comparingLong(it -> all.receipt(it.id())))
-        .map(
-            it ->
-                List.of(
-                    "",
-                    "from %s, received %s"
-                        .formatted(
-                            text.words(Instant.ofEpochSecond(it.at().seconds())),
-                            text.words(Instant.ofEpochSecond(all.receipt(it.id()))))))
+        .map(it ->
+            List.of(
+                "",
+                "from %s, received %s"
+                    .formatted(
+                        text.words(Instant.ofEpochSecond(it.at().seconds())),
+                        text.words(Instant.ofEpochSecond(all.receipt(it.id()))))))
         .toList()
         .reversed();
   }
@@ -103,11 +100,10 @@ public record Receipts(ReceivedBackups all, PullState state, Optional<Instant> r
         it -> json.put("receivedBefore", it.getEpochSecond()).put("ignored", hidden()));
     state
         .suspicion()
-        .ifPresent(
-            it ->
-                json.putObject("suspicion")
-                    .put("seen", it.seen().getEpochSecond())
-                    .put("what", it.what()));
+        .ifPresent(it ->
+            json.putObject("suspicion")
+                .put("seen", it.seen().getEpochSecond())
+                .put("what", it.what()));
     return json;
   }
 }

@@ -92,10 +92,9 @@ public final class SetBackups {
     }
     return cluster
         .config()
-        .flatMap(
-            config ->
-                topology(pods.stream().filter(it -> config.owns(Json.name(it))).toList())
-                    .map(it -> new ClusterBackups(config.name(), it, sets)));
+        .flatMap(config ->
+            topology(pods.stream().filter(it -> config.owns(Json.name(it))).toList())
+                .map(it -> new ClusterBackups(config.name(), it, sets)));
   }
 
   /** The seconds that could mean two replica sets of any part of a cluster. */

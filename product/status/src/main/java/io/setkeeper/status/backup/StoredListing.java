@@ -50,10 +50,8 @@ public record StoredListing(
       try {
         topologies
             .read(set)
-            .ifPresent(
-                it ->
-                    clusters.add(
-                        new StoredCluster(set.namespace(), ClusterBackups.of(set, it, all))));
+            .ifPresent(it ->
+                clusters.add(new StoredCluster(set.namespace(), ClusterBackups.of(set, it, all))));
       } catch (RuntimeException e) {
         // A forged one can have any content.
         throw new CommandException(

@@ -62,13 +62,11 @@ public record StoredSets(
         repository,
         all,
         clusters.stream()
-            .map(
-                it ->
-                    new StoredCluster(
-                        it.namespace(),
-                        it.backups()
-                            .withoutRestoreTests(
-                                name -> now.contains(it.namespace() + "/" + name))))
+            .map(it ->
+                new StoredCluster(
+                    it.namespace(),
+                    it.backups()
+                        .withoutRestoreTests(name -> now.contains(it.namespace() + "/" + name))))
             .toList(),
         now,
         isolated);
@@ -89,10 +87,9 @@ public record StoredSets(
     List<StoredSet> meant =
         all.stream()
             .filter(it -> namespace.orElse(it.namespace()).equals(it.namespace()))
-            .filter(
-                it ->
-                    name.orElse(it.name()).equals(it.name())
-                        || whole.stream().anyMatch(cluster -> cluster.has(it)))
+            .filter(it ->
+                name.orElse(it.name()).equals(it.name())
+                    || whole.stream().anyMatch(cluster -> cluster.has(it)))
             .toList();
     if (meant.isEmpty() && !all.isEmpty()) {
       throw new CommandException(
@@ -198,12 +195,11 @@ public record StoredSets(
         List.of(
             "Base backups",
             own.newest(set)
-                .map(
-                    last ->
-                        "%d, the latest from %s"
-                            .formatted(
-                                own.copies().size(),
-                                text.words(Instant.ofEpochSecond(last.at().seconds()))))
+                .map(last ->
+                    "%d, the latest from %s"
+                        .formatted(
+                            own.copies().size(),
+                            text.words(Instant.ofEpochSecond(last.at().seconds()))))
                 .orElse("none")));
     isolated.ifPresent(it -> rows.addAll(it.rows(own.copies(), text)));
     rows.add(
@@ -286,20 +282,18 @@ public record StoredSets(
     report
         .earlier()
         .reversed()
-        .forEach(
-            it ->
-                put(sets.addObject().put("id", it.id()), List.of(it.seconds()), Optional.empty()));
+        .forEach(it ->
+            put(sets.addObject().put("id", it.id()), List.of(it.seconds()), Optional.empty()));
     return json;
   }
 
   static void put(ObjectNode set, List<Window> windows, Optional<RestoreTestResult> restoreTest) {
     ArrayNode list = set.putArray("windows");
     windows.forEach(it -> list.addObject().put("from", it.from()).put("to", it.to()));
-    restoreTest.ifPresent(
-        it ->
-            set.putObject("proof")
-                .put("ended", it.ended().getEpochSecond())
-                .put("seconds", it.took().toSeconds())
-                .put("fault", it.fault()));
+    restoreTest.ifPresent(it ->
+        set.putObject("proof")
+            .put("ended", it.ended().getEpochSecond())
+            .put("seconds", it.took().toSeconds())
+            .put("fault", it.fault()));
   }
 }

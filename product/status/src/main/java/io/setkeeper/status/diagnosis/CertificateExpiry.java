@@ -42,10 +42,9 @@ record CertificateExpiry(
         Stream.of(
                 served
                     .filter(it -> expiresWithin(it, notice(it), now))
-                    .map(
-                        it ->
-                            StatusCode.CERTIFICATE_EXPIRING.warning(
-                                cause("certificate", it, now), renewal(it))),
+                    .map(it ->
+                        StatusCode.CERTIFICATE_EXPIRING.warning(
+                            cause("certificate", it, now), renewal(it))),
                 authority
                     .filter(it -> expiresWithin(it, caNotice(it), now))
                     .map(it -> StatusCode.CA_EXPIRING.warning(cause("CA", it, now), replacement())))
@@ -90,17 +89,15 @@ record CertificateExpiry(
     }
     RemedyCommands commands = subject.commands();
     return managedCertificate()
-        .map(
-            name ->
-                "See why cert-manager has not renewed it: kubectl describe certificate %s -n %s%s"
-                    .formatted(name, commands.namespace(), commands.runtime().kubectlOptions()))
-        .orElseGet(
-            () ->
-                hasOwnCa()
-                    ? "Renew it: " + subject.command("rotate certificates")
-                    : "Get a new one from its CA, and install it: "
-                        + subject.command("rotate certificates")
-                        + " --certificate FILE --key FILE");
+        .map(name ->
+            "See why cert-manager has not renewed it: kubectl describe certificate %s -n %s%s"
+                .formatted(name, commands.namespace(), commands.runtime().kubectlOptions()))
+        .orElseGet(() ->
+            hasOwnCa()
+                ? "Renew it: " + subject.command("rotate certificates")
+                : "Get a new one from its CA, and install it: "
+                    + subject.command("rotate certificates")
+                    + " --certificate FILE --key FILE");
   }
 
   private boolean isSwitchPending() {

@@ -46,10 +46,9 @@ record Dependency(Kind kind, String name, Optional<String> key) {
     return new PodReferences(pod.spec())
         .required()
         .filter(it -> it.kind() != Kind.PERSISTENT_VOLUME_CLAIM)
-        .map(
-            it ->
-                new Dependency(
-                    it.kind(), it.name(), Optional.of(it.key()).filter(key -> !key.isEmpty())));
+        .map(it ->
+            new Dependency(
+                it.kind(), it.name(), Optional.of(it.key()).filter(key -> !key.isEmpty())));
   }
 
   /** A volume without {@code items} names no keys, but the server's options do. */
@@ -64,12 +63,11 @@ record Dependency(Kind kind, String name, Optional<String> key) {
     boolean isSecret = mount.volume().has("secret");
     return Optional.of(mount.volume().path(isSecret ? "secret" : "configMap"))
         .filter(it -> it.path("items").isEmpty())
-        .map(
-            it ->
-                new Dependency(
-                    isSecret ? Kind.SECRET : Kind.CONFIG_MAP,
-                    PodReferences.nameIn(it),
-                    Optional.of(mount.inVolume(path))));
+        .map(it ->
+            new Dependency(
+                isSecret ? Kind.SECRET : Kind.CONFIG_MAP,
+                PodReferences.nameIn(it),
+                Optional.of(mount.inVolume(path))));
   }
 
   /** The object, as kubectl names it. */
@@ -84,12 +82,10 @@ record Dependency(Kind kind, String name, Optional<String> key) {
     }
     return objects
         .find(kind, name)
-        .flatMap(
-            object ->
-                key.filter(
-                    it ->
-                        Stream.of("data", "binaryData", "stringData")
-                            .noneMatch(field -> object.path(field).has(it))))
+        .flatMap(object ->
+            key.filter(it ->
+                Stream.of("data", "binaryData", "stringData")
+                    .noneMatch(field -> object.path(field).has(it))))
         .map(it -> "the %s %s has no key %s".formatted(kind.kind(), name, it));
   }
 }

@@ -68,17 +68,13 @@ record Diagnosis(
     return templates.stream()
         .flatMap(Dependency::of)
         .filter(it -> it.kind() != Kind.SERVICE_ACCOUNT || !subject.commands().runtime().isLocal())
-        .flatMap(
-            it ->
-                it
-                    .fault(objects)
-                    .map(
-                        why ->
-                            StatusCode.DEPENDENCY_MISSING.error(
-                                it.object(),
-                                why + ", so pods that need it can't start",
-                                restore(it, tls)))
-                    .stream());
+        .flatMap(it ->
+            it
+                .fault(objects)
+                .map(why ->
+                    StatusCode.DEPENDENCY_MISSING.error(
+                        it.object(), why + ", so pods that need it can't start", restore(it, tls)))
+                .stream());
   }
 
   private static String restore(Dependency missing, List<TlsProblems> tls) {
@@ -96,18 +92,17 @@ record Diagnosis(
     return rejecting.stream()
         .findFirst()
         .flatMap(it -> it.spec().serverFile("--keyFile"))
-        .map(
-            entry ->
-                StatusCode.KEY_FILE_REJECTED.error(
-                    "secret/" + entry.secret(),
-                    "its key file is rejected by %s, so a pod that starts with it can't authenticate there"
-                        .formatted(Server.names(rejecting)),
-                    (rejecting.size() * 2 < servers.size()
-                            ? "Restart the pods that use a key that is not in the Secret: "
-                            : "To avoid downtime, restore the previous key file in the Secret, and run this command again\nOr switch to the new key. This causes a short downtime: ")
-                        + subject
-                            .commands()
-                            .restartMembers(Server.pods(rejecting), rejecting.getFirst().spec())));
+        .map(entry ->
+            StatusCode.KEY_FILE_REJECTED.error(
+                "secret/" + entry.secret(),
+                "its key file is rejected by %s, so a pod that starts with it can't authenticate there"
+                    .formatted(Server.names(rejecting)),
+                (rejecting.size() * 2 < servers.size()
+                        ? "Restart the pods that use a key that is not in the Secret: "
+                        : "To avoid downtime, restore the previous key file in the Secret, and run this command again\nOr switch to the new key. This causes a short downtime: ")
+                    + subject
+                        .commands()
+                        .restartMembers(Server.pods(rejecting), rejecting.getFirst().spec())));
   }
 
   private Optional<Diagnostic> password() {
@@ -132,12 +127,11 @@ record Diagnosis(
     return servers.stream()
         .filter(Server::lacksRole)
         .findFirst()
-        .map(
-            it ->
-                StatusCode.SIDECAR_ROLE_MISSING.error(
-                    "statefulset/" + statefulSetOf(it),
-                    "the sidecar's user has lost the role root",
-                    repair(it)));
+        .map(it ->
+            StatusCode.SIDECAR_ROLE_MISSING.error(
+                "statefulset/" + statefulSetOf(it),
+                "the sidecar's user has lost the role root",
+                repair(it)));
   }
 
   private String repair(Server server) {
@@ -163,20 +157,18 @@ record Diagnosis(
   private static Optional<Diagnostic> unqueried(Server server, List<Diagnostic> causes) {
     return server
         .failure()
-        .flatMap(
-            failure ->
-                AccessFailure.kindOf(failure)
-                    .map(
-                        kind ->
-                            StatusCode.UNREADABLE
-                                .error(
-                                    "pod/" + server.pod(),
-                                    "the server is running, but this command can't query it, because "
-                                        + kind.text(),
-                                    causes.isEmpty()
-                                        ? settings(kind)
-                                        : "Fix %s first".formatted(causes.getFirst().object()))
-                                .withLog(causes.isEmpty() ? List.of(failure.why()) : List.of())));
+        .flatMap(failure ->
+            AccessFailure.kindOf(failure)
+                .map(kind ->
+                    StatusCode.UNREADABLE
+                        .error(
+                            "pod/" + server.pod(),
+                            "the server is running, but this command can't query it, because "
+                                + kind.text(),
+                            causes.isEmpty()
+                                ? settings(kind)
+                                : "Fix %s first".formatted(causes.getFirst().object()))
+                        .withLog(causes.isEmpty() ? List.of(failure.why()) : List.of())));
   }
 
   private static String settings(AccessFailure.Kind kind) {

@@ -29,21 +29,18 @@ record IssuerWarning(RemedyCommands commands, ObjectLookup objects, PodTemplate 
         .flatMap(name -> objects.find(Kind.SECRET, name))
         .flatMap(ExternalIssuer::ofSecret)
         .map(it -> CheckCode.CA_CHANGE.warning(it.risk(), it.remedy()))
-        .or(
-            () ->
-                ActiveTlsSecret.of(template)
-                    .flatMap(
-                        it -> unfilled(it, now).or(() -> unusable(it, now)).or(() -> pending(it))));
+        .or(() ->
+            ActiveTlsSecret.of(template)
+                .flatMap(
+                    it -> unfilled(it, now).or(() -> unusable(it, now)).or(() -> pending(it))));
   }
 
   private Optional<Diagnostic> unfilled(ActiveTlsSecret active, Instant now) {
     boolean isEmpty =
         objects
             .find(Kind.SECRET, active.name())
-            .filter(
-                it ->
-                    files(active.name()).isEmpty()
-                        && now.isAfter(Meta.created(it).plus(FIRST_COPY)))
+            .filter(it ->
+                files(active.name()).isEmpty() && now.isAfter(Meta.created(it).plus(FIRST_COPY)))
             .isPresent();
     return Optional.of(
             CheckCode.CA_CHANGE.warning(
@@ -59,13 +56,12 @@ record IssuerWarning(RemedyCommands commands, ObjectLookup objects, PodTemplate 
         .filter(it -> it.fault(List.of(), now).isEmpty())
         .flatMap(_ -> files(active.issued()))
         .flatMap(it -> it.fault(List.of(), now))
-        .map(
-            why ->
-                StatusCode.CERTIFICATE_NOT_ACTIVATED.warning(
-                    "secret/" + active.issued(),
-                    "the members keep their previous certificate, because they can't use Secret %s: %s"
-                        .formatted(active.issued(), why),
-                    "Check its issuer: " + kubectl("describe certificate")));
+        .map(why ->
+            StatusCode.CERTIFICATE_NOT_ACTIVATED.warning(
+                "secret/" + active.issued(),
+                "the members keep their previous certificate, because they can't use Secret %s: %s"
+                    .formatted(active.issued(), why),
+                "Check its issuer: " + kubectl("describe certificate")));
   }
 
   private Optional<Diagnostic> pending(ActiveTlsSecret active) {
@@ -73,20 +69,19 @@ record IssuerWarning(RemedyCommands commands, ObjectLookup objects, PodTemplate 
         .find(Kind.SECRET, active.name())
         .map(it -> Meta.annotation(it, Annotations.TLS_SWITCH_AT))
         .filter(time -> !time.isEmpty())
-        .map(
-            time ->
-                time.equals("now")
-                    ? StatusCode.CA_SWITCH_PENDING.warning(
-                        "the members switch to a new CA as soon as all of them trust it",
-                        "If this takes more than 15 minutes, read why: "
-                            + kubectl("get events --field-selector reason=CertificateNotActivated"))
-                    : StatusCode.CA_SWITCH_PENDING.warning(
-                        "the members switch to a new CA at %s, and clients must have loaded the current ca.crt of their connection Secret by then"
-                            .formatted(time),
-                        "Restart the clients. Then you can switch earlier: "
-                            + kubectl(
-                                "annotate secret %s %s=now --overwrite"
-                                    .formatted(active.name(), Annotations.TLS_SWITCH_AT))));
+        .map(time ->
+            time.equals("now")
+                ? StatusCode.CA_SWITCH_PENDING.warning(
+                    "the members switch to a new CA as soon as all of them trust it",
+                    "If this takes more than 15 minutes, read why: "
+                        + kubectl("get events --field-selector reason=CertificateNotActivated"))
+                : StatusCode.CA_SWITCH_PENDING.warning(
+                    "the members switch to a new CA at %s, and clients must have loaded the current ca.crt of their connection Secret by then"
+                        .formatted(time),
+                    "Restart the clients. Then you can switch earlier: "
+                        + kubectl(
+                            "annotate secret %s %s=now --overwrite"
+                                .formatted(active.name(), Annotations.TLS_SWITCH_AT))));
   }
 
   private Optional<TlsFiles> files(String secret) {

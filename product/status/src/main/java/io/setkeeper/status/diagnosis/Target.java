@@ -98,13 +98,11 @@ public record Target(
   private boolean lacksRole(List<Credentials> user) {
     return checksPassword
         && user.stream()
-            .anyMatch(
-                it ->
-                    transport
-                        .send(
-                            pod,
-                            (mongods, at) -> Optional.of(mongods.sidecarUser(at, it).lacksRole()))
-                        .orElse(false));
+            .anyMatch(it ->
+                transport
+                    .send(
+                        pod, (mongods, at) -> Optional.of(mongods.sidecarUser(at, it).lacksRole()))
+                    .orElse(false));
   }
 
   /** The credentials that a diagnosis tries on a pod, in groups of which one each must work. */
@@ -128,12 +126,11 @@ public record Target(
   private static List<Credentials> keys(PodTemplate spec, ObjectLookup objects) {
     return spec
         .serverFile("--keyFile")
-        .filter(
-            _ ->
-                spec.server()
-                    .flatMap(it -> it.value("--clusterAuthMode"))
-                    .filter("x509"::equals)
-                    .isEmpty())
+        .filter(_ ->
+            spec.server()
+                .flatMap(it -> it.value("--clusterAuthMode"))
+                .filter("x509"::equals)
+                .isEmpty())
         .flatMap(objects::text)
         .stream()
         .flatMap(text -> MemberKeys.parse(text).keys().stream())
@@ -145,13 +142,11 @@ public record Target(
   private boolean rejectsAll(List<Credentials> all) {
     return !all.isEmpty()
         && all.stream()
-            .allMatch(
-                tried ->
-                    transport
-                        .send(
-                            pod,
-                            (mongods, at) ->
-                                Optional.of(tried).filter(_ -> mongods.rejects(at, tried)))
-                        .isPresent());
+            .allMatch(tried ->
+                transport
+                    .send(
+                        pod,
+                        (mongods, at) -> Optional.of(tried).filter(_ -> mongods.rejects(at, tried)))
+                    .isPresent());
   }
 }

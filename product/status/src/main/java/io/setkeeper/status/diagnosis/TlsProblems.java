@@ -74,27 +74,24 @@ record TlsProblems(
 
   Optional<Diagnostic> problem(Instant now) {
     return read(ca)
-        .flatMap(
-            trusted ->
-                read(certificate)
-                    .flatMap(
-                        next ->
-                            unusable(next, trusted)
-                                .or(() -> mismatch(trusted))
-                                .or(() -> expired(next, trusted, now))));
+        .flatMap(trusted ->
+            read(certificate)
+                .flatMap(next ->
+                    unusable(next, trusted)
+                        .or(() -> mismatch(trusted))
+                        .or(() -> expired(next, trusted, now))));
   }
 
   private Optional<Diagnostic> unusable(CertificateText next, CertificateText trusted) {
     return fault(next, trusted)
-        .map(
-            why ->
-                StatusCode.CERTIFICATE_UNUSABLE.error(
-                    object(certificate),
-                    "a pod that restarts can't use TLS: " + why,
-                    reissue()
-                        .orElse(
-                            "Restore the previous content of the Secret before any pod restarts"
-                                + thenRestart(List.of()))));
+        .map(why ->
+            StatusCode.CERTIFICATE_UNUSABLE.error(
+                object(certificate),
+                "a pod that restarts can't use TLS: " + why,
+                reissue()
+                    .orElse(
+                        "Restore the previous content of the Secret before any pod restarts"
+                            + thenRestart(List.of()))));
   }
 
   /**
@@ -145,28 +142,26 @@ record TlsProblems(
             cause,
             reissue()
                 .filter(_ -> ownCa().filter(own -> others.getFirst().isSignedBy(own)).isPresent())
-                .orElseGet(
-                    () ->
-                        "To avoid downtime, restore the previous content of the Secret"
-                            + (starting.isEmpty()
-                                ? ", and run this command again"
-                                : thenRestart(List.of()))
-                            + "\nOr switch to the new CA, which all clients then need. This causes a short downtime: "
-                            + restart)));
+                .orElseGet(() ->
+                    "To avoid downtime, restore the previous content of the Secret"
+                        + (starting.isEmpty()
+                            ? ", and run this command again"
+                            : thenRestart(List.of()))
+                        + "\nOr switch to the new CA, which all clients then need. This causes a short downtime: "
+                        + restart)));
   }
 
   private Optional<Diagnostic> expired(CertificateText next, CertificateText trusted, Instant now) {
     return Optional.of(next.view(trusted).until())
         .filter(now::isAfter)
-        .map(
-            until ->
-                StatusCode.CERTIFICATE_EXPIRED.error(
-                    object(certificate),
-                    "its certificate expired at %s, so TLS handshakes with a pod that uses it fail"
-                        .formatted(until),
-                    ownCa().filter(it -> it.trusts(next)).isPresent()
-                        ? "Renew it: " + subject.command("rotate certificates")
-                        : "Write a renewed certificate from the same CA into the Secret"));
+        .map(until ->
+            StatusCode.CERTIFICATE_EXPIRED.error(
+                object(certificate),
+                "its certificate expired at %s, so TLS handshakes with a pod that uses it fail"
+                    .formatted(until),
+                ownCa().filter(it -> it.trusts(next)).isPresent()
+                    ? "Renew it: " + subject.command("rotate certificates")
+                    : "Write a renewed certificate from the same CA into the Secret"));
   }
 
   /**
@@ -176,13 +171,10 @@ record TlsProblems(
     return ownCa()
         .map(this::notSignedBy)
         .filter(foreign -> foreign.size() * 2 <= servers.size())
-        .map(
-            foreign ->
-                "Issue a new certificate from the original CA in Secret %s-ca: %s%s"
-                    .formatted(
-                        subject.name(),
-                        subject.command("rotate certificates"),
-                        thenRestart(foreign)));
+        .map(foreign ->
+            "Issue a new certificate from the original CA in Secret %s-ca: %s%s"
+                .formatted(
+                    subject.name(), subject.command("rotate certificates"), thenRestart(foreign)));
   }
 
   /** The step that follows a repair of the Secret; empty if no pod needs a restart. */
@@ -203,10 +195,9 @@ record TlsProblems(
   Optional<CertificateText> ownCa() {
     String name = subject.name() + "-ca";
     return Optional.of(name)
-        .filter(
-            _ ->
-                certificate.secret().equals(subject.name() + "-tls")
-                    && ca.secret().equals(certificate.secret()))
+        .filter(_ ->
+            certificate.secret().equals(subject.name() + "-tls")
+                && ca.secret().equals(certificate.secret()))
         .flatMap(_ -> objects.find(Kind.SECRET, name))
         .filter(it -> Meta.annotation(it, Annotations.CA_OF).equals(subject.name()))
         .flatMap(_ -> read(new SecretEntry(name, "tls.crt")));

@@ -129,13 +129,12 @@ public record DeploymentExplanation(ObjectNode json, List<String> lines) {
     migration.ifPresent(it -> json.set("migration", it.json()));
     migration.map(MigrationStatus::lines).ifPresent(lines::addAll);
     StandbyStatus.of(explanation.snapshot(), explanation.explanation().decision(), commands)
-        .ifPresent(
-            standby -> {
-              json.set("standby", standby.json());
-              lines.add(standby.title());
-              lines.addAll(Problems.lines(standby.warnings()));
-              problems.removeIf(it -> standby.isCutOff() && it.is(StatusCode.PROBE_FAILED));
-            });
+        .ifPresent(standby -> {
+          json.set("standby", standby.json());
+          lines.add(standby.title());
+          lines.addAll(Problems.lines(standby.warnings()));
+          problems.removeIf(it -> standby.isCutOff() && it.is(StatusCode.PROBE_FAILED));
+        });
     return of(opened, json, lines, Problems.rootCauses(problems.stream()));
   }
 

@@ -40,12 +40,10 @@ public final class ExplainJson {
     explained
         .explanation()
         .endState()
-        .ifPresent(
-            end ->
-                end.members()
-                    .forEach(
-                        member ->
-                            put(wanted.addObject(), member.member()).put("why", member.why())));
+        .ifPresent(end ->
+            end.members()
+                .forEach(
+                    member -> put(wanted.addObject(), member.member()).put("why", member.why())));
     explained.explanation().toTheEnd().forEach(json.putArray("toTheEnd")::add);
     List<UserStatus> users = UserStatus.of(explained.snapshot().users());
     if (!users.isEmpty()) {

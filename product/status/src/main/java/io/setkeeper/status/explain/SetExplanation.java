@@ -106,13 +106,10 @@ public record SetExplanation(
    */
   public Optional<ReplicaSetConfig> config() {
     return StateText.config(snapshot().ownMongod())
-        .or(
-            () ->
-                snapshot().mongods().values().stream()
-                    .flatMap(mongod -> StateText.config(mongod).stream())
-                    .max(
-                        Comparator.comparing(
-                            ReplicaSetConfig::version, ConfigVersion.OLDEST_FIRST)));
+        .or(() ->
+            snapshot().mongods().values().stream()
+                .flatMap(mongod -> StateText.config(mongod).stream())
+                .max(Comparator.comparing(ReplicaSetConfig::version, ConfigVersion.OLDEST_FIRST)));
   }
 
   /** The pod of a member, found by its name or by its address. */

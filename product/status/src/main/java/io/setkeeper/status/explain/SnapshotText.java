@@ -115,12 +115,11 @@ final class SnapshotText {
   private static Optional<String> lag(SetExplanation account, PeerView peer) {
     return account
         .seen()
-        .flatMap(
-            in ->
-                in.peers().stream()
-                    .filter(p -> p.healthy() && p.state() == MemberState.PRIMARY)
-                    .map(PeerView::applied)
-                    .findFirst())
+        .flatMap(in ->
+            in.peers().stream()
+                .filter(p -> p.healthy() && p.state() == MemberState.PRIMARY)
+                .map(PeerView::applied)
+                .findFirst())
         .filter(_ -> peer.healthy() && peer.applied().compareTo(OpTime.NONE) > 0)
         .map(head -> peer.applied().secondsBehind(head) + "s");
   }

@@ -95,22 +95,21 @@ public record ExternalUri(
         .gather(
             Gatherers.mapConcurrent(
                 addresses.size(), it -> Map.entry(it, probe.ask(it.address(), usesTls))))
-        .forEachOrdered(
-            answer -> {
-              OutsideAddress own = answer.getKey();
-              Optional<Diagnostic> fault =
-                  RouteProblems.of(
-                      opened.servers(),
-                      own,
-                      answer.getValue(),
-                      addresses,
-                      opened.runtime().kubectlOptions());
-              err.printf(
-                  "  %s  %s  %s%n",
-                  own.member(), own.address(), fault.map(Diagnostic::cause).orElse("ok"));
-              err.flush();
-              fault.map(Diagnostic::remedy).ifPresent(remedies::add);
-            });
+        .forEachOrdered(answer -> {
+          OutsideAddress own = answer.getKey();
+          Optional<Diagnostic> fault =
+              RouteProblems.of(
+                  opened.servers(),
+                  own,
+                  answer.getValue(),
+                  addresses,
+                  opened.runtime().kubectlOptions());
+          err.printf(
+              "  %s  %s  %s%n",
+              own.member(), own.address(), fault.map(Diagnostic::cause).orElse("ok"));
+          err.flush();
+          fault.map(Diagnostic::remedy).ifPresent(remedies::add);
+        });
     remedies.forEach(err::println);
     if (remedies.isEmpty() && tls.ca().isPresent()) {
       err.println(

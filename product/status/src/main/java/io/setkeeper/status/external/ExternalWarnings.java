@@ -63,11 +63,10 @@ public final class ExternalWarnings {
     return Stream.of(
             refusal,
             Horizons.missingAnnotation(snapshot)
-                .map(
-                    it ->
-                        "The replica set can't be scaled up until an annotation defines the"
-                            + " horizons of new members; "
-                            + it),
+                .map(it ->
+                    "The replica set can't be scaled up until an annotation defines the"
+                        + " horizons of new members; "
+                        + it),
             unprotected(snapshot, own.config(), now).map(it -> "The set has horizons, but " + it),
             missingServices(kube, statefulSet))
         .flatMap(Optional::stream)
@@ -84,16 +83,14 @@ public final class ExternalWarnings {
                 .flatMap(it -> it.lack().stream())
                 .findFirst()
                 .map(it -> "mongod " + it.cause());
-    return why.flatMap(
-        text ->
-            services(kube, statefulSet)
-                .map(pods::open)
-                .filter(open -> !open.isEmpty())
-                .map(
-                    open ->
-                        ("Services expose the pods externally, although %s. Delete them: kubectl"
-                                + " delete service -n %s %s")
-                            .formatted(text, Json.namespace(statefulSet), String.join(" ", open))));
+    return why.flatMap(text ->
+        services(kube, statefulSet)
+            .map(pods::open)
+            .filter(open -> !open.isEmpty())
+            .map(open ->
+                ("Services expose the pods externally, although %s. Delete them: kubectl"
+                        + " delete service -n %s %s")
+                    .formatted(text, Json.namespace(statefulSet), String.join(" ", open))));
   }
 
   private static Optional<List<JsonNode>> services(Kube kube, JsonNode statefulSet) {
@@ -115,11 +112,10 @@ public final class ExternalWarnings {
           snapshot
               .pod(member.host())
               .filter(pod -> snapshot.inSet(config, pod).isPresent())
-              .flatMap(
-                  pod ->
-                      answers
-                          .computeIfAbsent(pod.name(), _ -> ask.apply(pod))
-                          .flatMap(it -> it.objection(pod.name(), member.horizons().values())));
+              .flatMap(pod ->
+                  answers
+                      .computeIfAbsent(pod.name(), _ -> ask.apply(pod))
+                      .flatMap(it -> it.objection(pod.name(), member.horizons().values())));
       if (objection.isPresent()) {
         return objection;
       }

@@ -118,19 +118,14 @@ public record OutsideAddress(String member, HostPort address, boolean isRouter) 
       Snapshot snapshot, ReplicaSetConfig config, String horizon) {
     List<HostPort> seeds = config.seeds(horizon);
     return config.members().stream()
-        .flatMap(
-            member ->
-                member.horizons().values().stream()
-                    .filter(seeds::contains)
-                    .map(
-                        it ->
-                            new OutsideAddress(
-                                snapshot
-                                    .pod(member.host())
-                                    .map(Pod::name)
-                                    .orElse(member.host().toString()),
-                                it,
-                                false)))
+        .flatMap(member ->
+            member.horizons().values().stream()
+                .filter(seeds::contains)
+                .map(it ->
+                    new OutsideAddress(
+                        snapshot.pod(member.host()).map(Pod::name).orElse(member.host().toString()),
+                        it,
+                        false)))
         .toList();
   }
 
@@ -138,15 +133,13 @@ public record OutsideAddress(String member, HostPort address, boolean isRouter) 
       MongoSet set, AnnotationSpec annotations, AddressPattern pattern) {
     return IntStream.range(
             set.firstOrdinal(), set.firstOrdinal() + annotations.size().orElse(set.replicas()))
-        .filter(
-            ordinal ->
-                !annotations.member(ordinal).arbiter()
-                    && !annotations.member(ordinal).hidden().orElse(false))
+        .filter(ordinal ->
+            !annotations.member(ordinal).arbiter()
+                && !annotations.member(ordinal).hidden().orElse(false))
         .boxed()
-        .flatMap(
-            ordinal ->
-                pattern.address(ordinal).stream()
-                    .map(it -> new OutsideAddress(set.name() + "-" + ordinal, it, false)))
+        .flatMap(ordinal ->
+            pattern.address(ordinal).stream()
+                .map(it -> new OutsideAddress(set.name() + "-" + ordinal, it, false)))
         .toList();
   }
 

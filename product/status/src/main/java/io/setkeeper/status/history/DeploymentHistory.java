@@ -92,15 +92,14 @@ public record DeploymentHistory(
   private static Stream<Mark> marks(SetHistory set) {
     return Stream.concat(
         set.withoutPrimary().stream()
-            .map(
-                it ->
-                    Mark.of(
-                            it.from(),
-                            Mark.Kind.ELECTION,
-                            set.statefulSet(),
-                            HistoryText.outage(set, it),
-                            "")
-                        .warning(true)),
+            .map(it ->
+                Mark.of(
+                        it.from(),
+                        Mark.Kind.ELECTION,
+                        set.statefulSet(),
+                        HistoryText.outage(set, it),
+                        "")
+                    .warning(true)),
         set.marks().stream().map(it -> it.member().isEmpty() ? about(set.statefulSet(), it) : it));
   }
 

@@ -67,17 +67,11 @@ public record HistoryText(SetHistory history, ZoneId zone) {
     for (SetHistory.MemberLane lane : history.lanes()) {
       lane.periods().stream()
           .filter(it -> !isInSeries(lane.member(), it))
-          .forEach(
-              it ->
-                  words(it.state())
-                      .ifPresent(
-                          what ->
-                              entries.add(
-                                  new Entry(
-                                      it.from(),
-                                      false,
-                                      lane.member(),
-                                      what + length(history, it)))));
+          .forEach(it ->
+              words(it.state())
+                  .ifPresent(what ->
+                      entries.add(
+                          new Entry(it.from(), false, lane.member(), what + length(history, it)))));
     }
     history
         .marks()
@@ -89,12 +83,11 @@ public record HistoryText(SetHistory history, ZoneId zone) {
   /** A crash loop has one line, and none for each of its absences. */
   private boolean isInSeries(String member, SetHistory.Period period) {
     return history.marks().stream()
-        .anyMatch(
-            it ->
-                it.kind() == Mark.Kind.MONGOD_END
-                    && it.member().equals(member)
-                    && it.at().isBefore(period.from())
-                    && it.last().isAfter(period.to()));
+        .anyMatch(it ->
+            it.kind() == Mark.Kind.MONGOD_END
+                && it.member().equals(member)
+                && it.at().isBefore(period.from())
+                && it.last().isAfter(period.to()));
   }
 
   private static Optional<String> words(LaneState state) {
@@ -209,9 +202,8 @@ public record HistoryText(SetHistory history, ZoneId zone) {
           .map(SetHistory.Period::state)
           .distinct()
           .sorted()
-          .map(
-              state ->
-                  sign(state) + " " + (state == LaneState.AWAY ? "unavailable" : state.label()))
+          .map(state ->
+              sign(state) + " " + (state == LaneState.AWAY ? "unavailable" : state.label()))
           .collect(Collectors.joining("   "));
     }
 

@@ -79,9 +79,8 @@ public record SetHistory(
         history.lanes().keySet().stream()
             .filter(member -> !member.equals(History.SET))
             .sorted(
-                Comparator.comparingInt(
-                    member ->
-                        StatefulSetObject.ordinal(member, statefulSet).orElse(Integer.MAX_VALUE)))
+                Comparator.comparingInt(member ->
+                    StatefulSetObject.ordinal(member, statefulSet).orElse(Integer.MAX_VALUE)))
             .map(member -> new MemberLane(member, periods.apply(member)))
             .toList();
     List<Period> withoutPrimary =

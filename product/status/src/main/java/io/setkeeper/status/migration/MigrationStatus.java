@@ -62,20 +62,19 @@ public record MigrationStatus(
       return Optional.empty();
     }
     return JoinProgress.of(snapshot)
-        .map(
-            progress -> {
-              Stage stage = stage(snapshot, progress);
-              List<Member> source = stage == Stage.FINISHED ? List.of() : progress.sourceMembers();
-              return new MigrationStatus(
+        .map(progress -> {
+          Stage stage = stage(snapshot, progress);
+          List<Member> source = stage == Stage.FINISHED ? List.of() : progress.sourceMembers();
+          return new MigrationStatus(
+              stage,
+              source.stream().map(it -> it.host().toString()).toList(),
+              progress.primary().filter(source::contains).map(it -> it.host().toString()),
+              next(
                   stage,
-                  source.stream().map(it -> it.host().toString()).toList(),
-                  progress.primary().filter(source::contains).map(it -> it.host().toString()),
-                  next(
-                      stage,
-                      versions,
-                      uriCommand(snapshot),
-                      command -> commands.setkeeper(command, "statefulset/" + set.name())));
-            });
+                  versions,
+                  uriCommand(snapshot),
+                  command -> commands.setkeeper(command, "statefulset/" + set.name())));
+        });
   }
 
   private static Stage stage(Snapshot snapshot, JoinProgress progress) {
@@ -101,12 +100,11 @@ public record MigrationStatus(
 
   private static boolean isInSync(Snapshot snapshot) {
     return snapshot.join().orElseThrow().added().stream()
-        .allMatch(
-            ordinal ->
-                snapshot
-                    .pod(ordinal)
-                    .filter(pod -> isCaughtUp(snapshot.mongod(pod.name())))
-                    .isPresent());
+        .allMatch(ordinal ->
+            snapshot
+                .pod(ordinal)
+                .filter(pod -> isCaughtUp(snapshot.mongod(pod.name())))
+                .isPresent());
   }
 
   private static boolean isCaughtUp(Mongod mongod) {
@@ -133,10 +131,9 @@ public record MigrationStatus(
       case ABORTED -> List.of();
       case FINISHED ->
           newerVersion(versions).stream()
-              .map(
-                  it ->
-                      "Plan the upgrade of MongoDB: "
-                          + command.apply("upgrade --to " + it + " --dry-run"))
+              .map(it ->
+                  "Plan the upgrade of MongoDB: "
+                      + command.apply("upgrade --to " + it + " --dry-run"))
               .toList();
     };
   }

@@ -101,10 +101,9 @@ public final class SourceDryRun {
   private static DryRun withoutPrimary(DryRun plain, List<PodInfo> pods) {
     boolean isLeaving = plain.snapshot().join().orElseThrow().phase() == Join.Phase.LEAVE;
     return pods.stream()
-        .filter(
-            _ ->
-                plain.decision() instanceof Decision.Wait wait
-                    && List.of(RULE, StandbyPromotion.AWAITED).contains(wait.reason().rule()))
+        .filter(_ ->
+            plain.decision() instanceof Decision.Wait wait
+                && List.of(RULE, StandbyPromotion.AWAITED).contains(wait.reason().rule()))
         .flatMap(it -> it.decision().stream())
         .filter(it -> !follows(it) && (isLeaving || !(it instanceof Decision.Converged)))
         .findFirst()

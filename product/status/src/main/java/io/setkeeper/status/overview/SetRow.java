@@ -98,11 +98,10 @@ public record SetRow(
 
   private Optional<String> problem() {
     return state().map(Findings::of).stream()
-        .flatMap(
-            it ->
-                Stream.concat(
-                    it.problems().stream().map(Diagnostic::cause),
-                    it.users().stream().map(Diagnostic::remedy)))
+        .flatMap(it ->
+            Stream.concat(
+                it.problems().stream().map(Diagnostic::cause),
+                it.users().stream().map(Diagnostic::remedy)))
         .findFirst()
         .or(() -> summary.warnings().stream().map(Diagnostic::cause).findFirst());
   }

@@ -86,22 +86,17 @@ final class SummaryReader implements Runnable {
         .filter(it -> use == Overview.ReportUse.IF_HEALTHY && it.exist())
         .map(it -> it.published().summarize())
         .filter(StatusSession::needsNoDiagnosis)
-        .or(
-            () ->
-                Optional.of(reports)
-                    .filter(it -> it.areOnlySource(all.given()))
-                    .map(it -> it.published().diagnose()))
-        .map(
-            state ->
-                state.problems().stream()
-                    .filter(it -> it.is(StatusCode.REPORT_MISSING))
-                    .findFirst()
-                    .map(
-                        it ->
-                            summary
-                                .with(state)
-                                .unknown(it.withCause(it.object() + ": " + it.cause())))
-                    .orElseGet(() -> summary.with(state)));
+        .or(() ->
+            Optional.of(reports)
+                .filter(it -> it.areOnlySource(all.given()))
+                .map(it -> it.published().diagnose()))
+        .map(state ->
+            state.problems().stream()
+                .filter(it -> it.is(StatusCode.REPORT_MISSING))
+                .findFirst()
+                .map(it ->
+                    summary.with(state).unknown(it.withCause(it.object() + ": " + it.cause())))
+                .orElseGet(() -> summary.with(state)));
   }
 
   private SetSummary askMembers(
@@ -151,9 +146,8 @@ final class SummaryReader implements Runnable {
     List<String> whys =
         snapshot.pods().stream()
             .map(pod -> snapshot.mongod(pod.name()))
-            .flatMap(
-                it ->
-                    it instanceof Mongod.Unknown silent ? Stream.of(silent.why()) : Stream.empty())
+            .flatMap(it ->
+                it instanceof Mongod.Unknown silent ? Stream.of(silent.why()) : Stream.empty())
             .toList();
     return summary.ready() >= summary.set().replicas() && whys.size() == snapshot.pods().size()
         ? whys.stream().findFirst().map(why -> "no mongod answers: " + why)
@@ -172,12 +166,9 @@ final class SummaryReader implements Runnable {
   /** The same, with the state of a set whose health is known. */
   Optional<SetRow> row(Optional<Throwable> failure, Optional<Credentials> credentials) {
     return summary(failure)
-        .map(
-            it ->
-                new SetRow(
-                    it,
-                    answers.filter(_ -> it.health() != SetSummary.Health.UNKNOWN),
-                    credentials));
+        .map(it ->
+            new SetRow(
+                it, answers.filter(_ -> it.health() != SetSummary.Health.UNKNOWN), credentials));
   }
 
   private SetSummary failed(SetSummary summary, Throwable failure) {

@@ -171,10 +171,9 @@ public record AppliedRemedies(SetObjects set, RemedyCommands commands) {
     return pvcs(pod)
         .filter(it -> expandedAt(it).isAfter(crash))
         .findFirst()
-        .map(
-            it ->
-                "The PVC %s was expanded after this crash. Wait for the next restart, or restart the pod now: %s"
-                    .formatted(Json.name(it), delete(pod)));
+        .map(it ->
+            "The PVC %s was expanded after this crash. Wait for the next restart, or restart the pod now: %s"
+                .formatted(Json.name(it), delete(pod)));
   }
 
   private Instant expandedAt(JsonNode pvc) {

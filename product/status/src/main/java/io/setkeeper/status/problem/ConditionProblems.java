@@ -20,13 +20,12 @@ import java.util.stream.Stream;
 record ConditionProblems(SetObjects set, RemedyCommands commands) {
   Optional<Diagnostic> of(PodObject pod) {
     return OwnPod.condition(pod)
-        .map(
-            it ->
-                code(it.kind())
-                    .error(
-                        "pod/" + pod.name(),
-                        "%s (since %s)".formatted(it.kind().cause(), it.since()),
-                        remedy(pod, it.kind()) + limit(pod, it)));
+        .map(it ->
+            code(it.kind())
+                .error(
+                    "pod/" + pod.name(),
+                    "%s (since %s)".formatted(it.kind().cause(), it.since()),
+                    remedy(pod, it.kind()) + limit(pod, it)));
   }
 
   private static StatusCode code(MemberCondition.Kind kind) {
@@ -77,10 +76,9 @@ record ConditionProblems(SetObjects set, RemedyCommands commands) {
         .member()
         .filter(it -> !RestartProbe.isIn(it.container()))
         .filter(_ -> HiddenVolume.in(pod.tree(), ConfigMaps.NONE).isEmpty())
-        .map(
-            _ ->
-                "It lacks the restart probe, which setkeeper modernize adds. Once another member is primary, restart it yourself:  "
-                    + commands.deletePods(List.of(pod.name()))
-                    + " --grace-period=1");
+        .map(_ ->
+            "It lacks the restart probe, which setkeeper modernize adds. Once another member is primary, restart it yourself:  "
+                + commands.deletePods(List.of(pod.name()))
+                + " --grace-period=1");
   }
 }

@@ -177,16 +177,15 @@ record ContainerProblems(SetObjects set, Function<Run, String> logs, RemedyComma
         .filter(failure -> !failure.kind().equals("readiness"))
         .filter(failure -> !diedWithItsContainer(pod, container, failure))
         .filter(_ -> wasKilled(pod, container, ended))
-        .map(
-            failure ->
-                failure.why().contains(RestartProbe.MESSAGE)
-                    ? ExitReason.KILLED.error(
-                        "its sidecar had it restarted after a stall",
-                        "Check its volume and its node. The history lists the stalls: "
-                            + commands.setkeeper("history", set.name()))
-                    : ExitReason.KILLED.error(
-                        "its " + failure,
-                        "Correct the probe, or the endpoint that it checks, in " + set.name()));
+        .map(failure ->
+            failure.why().contains(RestartProbe.MESSAGE)
+                ? ExitReason.KILLED.error(
+                    "its sidecar had it restarted after a stall",
+                    "Check its volume and its node. The history lists the stalls: "
+                        + commands.setkeeper("history", set.name()))
+                : ExitReason.KILLED.error(
+                    "its " + failure,
+                    "Correct the probe, or the endpoint that it checks, in " + set.name()));
   }
 
   /** The restart probe is always running, so it fails whenever its container exits. */

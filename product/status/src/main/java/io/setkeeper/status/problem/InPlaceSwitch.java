@@ -28,10 +28,9 @@ public final class InPlaceSwitch {
    */
   public static boolean isStaging(String set, List<JsonNode> statefulSets) {
     return statefulSets.stream()
-        .anyMatch(
-            it ->
-                Meta.labels(it).containsKey(Labels.IN_PLACE_RESTORE)
-                    && Json.name(it).startsWith(set + "-restore-"));
+        .anyMatch(it ->
+            Meta.labels(it).containsKey(Labels.IN_PLACE_RESTORE)
+                && Json.name(it).startsWith(set + "-restore-"));
   }
 
   /**

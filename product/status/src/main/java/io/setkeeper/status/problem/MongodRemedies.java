@@ -51,13 +51,12 @@ record MongodRemedies(SetObjects set, RemedyCommands commands) {
     List<JsonNode> own = set.pvcs().stream().filter(it -> Json.name(it).endsWith(suffix)).toList();
     return own.stream()
         .max(Comparator.comparingLong(MongodRemedies::bytes))
-        .map(
-            pvc ->
-                "%s --storage %dGi%s"
-                    .formatted(
-                        set.name(),
-                        Math.ceilDiv(bytes(pvc), GIB / 2),
-                        own.size() == 1 ? "" : " --claim " + Json.name(pvc).replace(suffix, "")))
+        .map(pvc ->
+            "%s --storage %dGi%s"
+                .formatted(
+                    set.name(),
+                    Math.ceilDiv(bytes(pvc), GIB / 2),
+                    own.size() == 1 ? "" : " --claim " + Json.name(pvc).replace(suffix, "")))
         .map(arguments -> "Expand the volumes: " + commands.setkeeper("resize", arguments));
   }
 

@@ -19,14 +19,13 @@ final class NetworkProblems {
         .filter(address -> address.contains(":"))
         .flatMap(_ -> pod.template(ConfigMaps.NONE).member())
         .flatMap(mongod -> new Ipv6Options(mongod).remedy())
-        .map(
-            remedy ->
-                CheckCode.IPV6
-                    .error(
-                        SetObjects.name(object),
-                        "its address is IPv6, and mongod listens only with IPv4",
-                        "%s in %s (the chart has mongod.ipv6). Then delete the pod"
-                            .formatted(remedy, set.name()))
-                    .untilSolved());
+        .map(remedy ->
+            CheckCode.IPV6
+                .error(
+                    SetObjects.name(object),
+                    "its address is IPv6, and mongod listens only with IPv4",
+                    "%s in %s (the chart has mongod.ipv6). Then delete the pod"
+                        .formatted(remedy, set.name()))
+                .untilSolved());
   }
 }

@@ -39,12 +39,11 @@ record NodeProblems(
         .map(NodeProblems::notReadySince)
         .orElseGet(() -> placement.failedSince(now))
         .map(since -> new NodeFailure(pod.name(), node, since, state(pod)))
-        .map(
-            failure ->
-                StatusCode.NODE_FAILED.error(
-                    SetObjects.name(object),
-                    failure.cause(),
-                    commands.remedy(failure, volumes.kind())));
+        .map(failure ->
+            StatusCode.NODE_FAILED.error(
+                SetObjects.name(object),
+                failure.cause(),
+                commands.remedy(failure, volumes.kind())));
   }
 
   private NodeFailure.State state(PodObject pod) {

@@ -22,12 +22,11 @@ final class PodProblems {
             set.statefulSet(),
             event -> event.reason().matches("FailedCreate|SuccessfulCreate"))
         .filter(event -> event.warning() && set.pods().size() < set.replicas())
-        .map(
-            event ->
-                StatusCode.POD_NOT_CREATED.error(
-                    set.name(),
-                    "a pod can't be created: " + event.message(),
-                    "After you fix the cause, Kubernetes creates the pod"));
+        .map(event ->
+            StatusCode.POD_NOT_CREATED.error(
+                set.name(),
+                "a pod can't be created: " + event.message(),
+                "After you fix the cause, Kubernetes creates the pod"));
   }
 
   /**
@@ -40,12 +39,11 @@ final class PodProblems {
         .map(condition -> Json.text(condition, "message"))
         .filter(why -> !why.contains("unbound immediate PersistentVolumeClaims"))
         .findFirst()
-        .map(
-            why ->
-                StatusCode.POD_UNSCHEDULABLE.error(
-                    SetObjects.name(pod),
-                    "the pod can't be scheduled: " + why,
-                    remedy(set, why, commands)));
+        .map(why ->
+            StatusCode.POD_UNSCHEDULABLE.error(
+                SetObjects.name(pod),
+                "the pod can't be scheduled: " + why,
+                remedy(set, why, commands)));
   }
 
   private static String remedy(SetObjects set, String why, RemedyCommands commands) {

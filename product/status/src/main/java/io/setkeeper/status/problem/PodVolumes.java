@@ -33,13 +33,12 @@ public record PodVolumes(Volume kind, Optional<String> node) {
   static PodVolumes of(SetObjects set, PodObject pod, NodeProblems.Cluster cluster) {
     List<PodVolumes> all =
         pod.pvcs().stream()
-            .map(
-                name ->
-                    set.pvcs().stream()
-                        .filter(pvc -> Json.name(pvc).equals(name))
-                        .findFirst()
-                        .flatMap(pvc -> of(pvc, cluster))
-                        .orElse(UNKNOWN))
+            .map(name ->
+                set.pvcs().stream()
+                    .filter(pvc -> Json.name(pvc).equals(name))
+                    .findFirst()
+                    .flatMap(pvc -> of(pvc, cluster))
+                    .orElse(UNKNOWN))
             .toList();
     return Stream.of(Volume.LOCAL, Volume.UNKNOWN, Volume.NETWORK)
         .flatMap(kind -> all.stream().filter(it -> it.kind() == kind))
@@ -61,10 +60,9 @@ public record PodVolumes(Volume kind, Optional<String> node) {
   private static PodVolumes of(JsonNode pvc, JsonNode volume) {
     List<JsonNode> demands =
         Fields.objects(volume, "spec", "nodeAffinity", "required", "nodeSelectorTerms").stream()
-            .<JsonNode>flatMap(
-                term ->
-                    Stream.of("matchExpressions", "matchFields")
-                        .flatMap(list -> Fields.objects(term, list).stream()))
+            .<JsonNode>flatMap(term ->
+                Stream.of("matchExpressions", "matchFields")
+                    .flatMap(list -> Fields.objects(term, list).stream()))
             .toList();
     List<String> nodes =
         demands.stream()

@@ -68,15 +68,13 @@ record ProbeProblems(SetObjects set, RemedyCommands commands, Instant now) {
     return failure(set, pod, container, begun)
         // A startup probe has a limit of its own, after which the container is ended.
         .filter(failure -> failures >= TRIES && !failure.kind().equals("startup"))
-        .map(
-            failure ->
-                StatusCode.PROBE_FAILED
-                    .error(
-                        SetObjects.name(pod),
-                        "the container %s is not ready, because its %s"
-                            .formatted(container, failure),
-                        remedy(pod, container, failure))
-                    .inContainer(container));
+        .map(failure ->
+            StatusCode.PROBE_FAILED
+                .error(
+                    SetObjects.name(pod),
+                    "the container %s is not ready, because its %s".formatted(container, failure),
+                    remedy(pod, container, failure))
+                .inContainer(container));
   }
 
   /** A mongod may replay its journal for long, and a new member copies all data. */

@@ -76,17 +76,16 @@ public final class ProblemReader {
             pod -> isTooStale.apply(pod).orElse(false),
             new RemedyCommands(runtime, namespace));
     return SetObjects.read(kube, namespace, mongo.name())
-        .map(
-            set ->
-                set.replicas() == 0
-                    ? stopped(set, snapshot.pvcs())
-                    : present(
-                        set,
-                        Stream.of(
-                                stale,
-                                ofObjects(set, ofNodes(set, snapshot, now), now),
-                                refusal(set, mongo, decision, formed))
-                            .flatMap(it -> it)))
+        .map(set ->
+            set.replicas() == 0
+                ? stopped(set, snapshot.pvcs())
+                : present(
+                    set,
+                    Stream.of(
+                            stale,
+                            ofObjects(set, ofNodes(set, snapshot, now), now),
+                            refusal(set, mongo, decision, formed))
+                        .flatMap(it -> it)))
         .orElseGet(List::of);
   }
 
@@ -161,11 +160,8 @@ public final class ProblemReader {
             pods.stream().map(PodObject::new).flatMap(pod -> conditions.of(pod).stream()),
             pods.stream().flatMap(containers::of),
             pods.stream()
-                .flatMap(
-                    pod ->
-                        NetworkProblems.of(set, pod)
-                            .map(Stream::of)
-                            .orElseGet(() -> probes.of(pod))))
+                .flatMap(pod ->
+                    NetworkProblems.of(set, pod).map(Stream::of).orElseGet(() -> probes.of(pod))))
         .flatMap(problems -> problems);
   }
 

@@ -52,12 +52,11 @@ public final class Problems {
   /** The problems that make a set unhealthy although its members work, in a few words each. */
   public static Stream<String> impairments(List<Diagnostic> problems) {
     return problems.stream()
-        .filter(
-            it ->
-                it.is(
-                    StatusCode.PASSWORD_REJECTED,
-                    StatusCode.SIDECAR_ROLE_MISSING,
-                    StatusCode.JOB_STRANDED))
+        .filter(it ->
+            it.is(
+                StatusCode.PASSWORD_REJECTED,
+                StatusCode.SIDECAR_ROLE_MISSING,
+                StatusCode.JOB_STRANDED))
         .map(it -> it.object() + ": " + it.cause());
   }
 

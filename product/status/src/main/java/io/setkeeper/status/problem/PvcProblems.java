@@ -26,12 +26,11 @@ final class PvcProblems {
   private static Optional<Diagnostic> problem(SetObjects set, JsonNode pvc) {
     return ObjectEvent.latest(
             set.events(), pvc, event -> event.warning() || event.reason().equals("FailedBinding"))
-        .map(
-            event ->
-                StatusCode.PVC_UNBOUND.error(
-                    "persistentvolumeclaim/" + Json.name(pvc),
-                    "the PVC is not bound: " + event.message(),
-                    remedy(set, pvc, event)));
+        .map(event ->
+            StatusCode.PVC_UNBOUND.error(
+                "persistentvolumeclaim/" + Json.name(pvc),
+                "the PVC is not bound: " + event.message(),
+                remedy(set, pvc, event)));
   }
 
   /**
@@ -45,19 +44,17 @@ final class PvcProblems {
             .map(it -> Json.text(it, "message"))
             .findFirst();
     return condition
-        .or(
-            () ->
-                ObjectEvent.latest(
-                        set.events(),
-                        pvc,
-                        event -> event.warning() && event.reason().contains("Resize"))
-                    .map(ObjectEvent::message))
-        .map(
-            why ->
-                StatusCode.PVC_EXPANSION_FAILED.error(
-                    "persistentvolumeclaim/" + Json.name(pvc),
-                    "its volume can't be expanded: " + why,
-                    "After you fix the cause, Kubernetes expands the volume"));
+        .or(() ->
+            ObjectEvent.latest(
+                    set.events(),
+                    pvc,
+                    event -> event.warning() && event.reason().contains("Resize"))
+                .map(ObjectEvent::message))
+        .map(why ->
+            StatusCode.PVC_EXPANSION_FAILED.error(
+                "persistentvolumeclaim/" + Json.name(pvc),
+                "its volume can't be expanded: " + why,
+                "After you fix the cause, Kubernetes expands the volume"));
   }
 
   private static String remedy(SetObjects set, JsonNode pvc, ObjectEvent event) {

@@ -41,12 +41,11 @@ record RefusalProblems(SetObjects set, MongoSet mongo, Optional<String> domain) 
     return otherService()
         .or(this::otherDomain)
         .filter(_ -> !formed)
-        .orElseGet(
-            () ->
-                StatusCode.RECONFIG_REFUSED.error(
-                    set.name(),
-                    "MongoDB refuses a change: %s (%s)".formatted(answer, decision),
-                    "After you fix the cause, the sidecar retries the change"));
+        .orElseGet(() ->
+            StatusCode.RECONFIG_REFUSED.error(
+                set.name(),
+                "MongoDB refuses a change: %s (%s)".formatted(answer, decision),
+                "After you fix the cause, the sidecar retries the change"));
   }
 
   /** A pod has a name only in the Service that its StatefulSet names. */
@@ -65,13 +64,12 @@ record RefusalProblems(SetObjects set, MongoSet mongo, Optional<String> domain) 
   private Optional<Diagnostic> otherDomain() {
     return domain
         .filter(known -> !known.equals(mongo.domain()))
-        .map(
-            known ->
-                unresolved(
-                    "the cluster domain is %s, but the sidecars use %s"
-                        .formatted(known, mongo.domain()),
-                    "Set KUBERNETES_CLUSTER_DOMAIN to %s in %s, or remove the variable"
-                        .formatted(known, set.name())));
+        .map(known ->
+            unresolved(
+                "the cluster domain is %s, but the sidecars use %s"
+                    .formatted(known, mongo.domain()),
+                "Set KUBERNETES_CLUSTER_DOMAIN to %s in %s, or remove the variable"
+                    .formatted(known, set.name())));
   }
 
   private Diagnostic unresolved(String why, String remedy) {

@@ -22,13 +22,12 @@ final class StaleMembers {
   static Stream<Diagnostic> of(
       Snapshot snapshot, Predicate<Pod> reportsTooStale, RemedyCommands commands) {
     return snapshot.pods().stream()
-        .filter(
-            pod ->
-                !pod.terminating()
-                    && snapshot.mongod(pod.name()) instanceof Mongod.InSet member
-                    && member.state() == MemberState.RECOVERING
-                    && member.primary().isPresent()
-                    && reportsTooStale.test(pod))
+        .filter(pod ->
+            !pod.terminating()
+                && snapshot.mongod(pod.name()) instanceof Mongod.InSet member
+                && member.state() == MemberState.RECOVERING
+                && member.primary().isPresent()
+                && reportsTooStale.test(pod))
         .map(pod -> problem(pod, commands));
   }
 

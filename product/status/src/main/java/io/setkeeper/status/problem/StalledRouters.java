@@ -30,11 +30,9 @@ public final class StalledRouters {
       Map<String, RouterPools> answers,
       RemedyCommands commands) {
     SortedMap<String, List<HostPort>> stuck = new TreeMap<>();
-    answers.forEach(
-        (router, pools) ->
-            stuck.put(
-                router,
-                pools.stuckOn().stream().filter(it -> !layout.isShuttingDown(it)).toList()));
+    answers.forEach((router, pools) ->
+        stuck.put(
+            router, pools.stuckOn().stream().filter(it -> !layout.isShuttingDown(it)).toList()));
     stuck.values().removeIf(List::isEmpty);
     if (stuck.isEmpty()) {
       return Optional.empty();

@@ -49,11 +49,8 @@ public final class NodeZones {
   Pod addTo(Pod pod) {
     return pod.withZone(
         pod.zone()
-            .or(
-                () ->
-                    pod.placement()
-                        .node()
-                        .flatMap(node -> known.computeIfAbsent(node, this::read))));
+            .or(() ->
+                pod.placement().node().flatMap(node -> known.computeIfAbsent(node, this::read))));
   }
 
   private Optional<String> read(String node) {

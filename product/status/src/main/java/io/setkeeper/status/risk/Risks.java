@@ -192,11 +192,10 @@ public record Risks(
 
     private String budget() {
       return heldBack
-          .map(
-              held ->
-                  held
-                      ? ", but a PodDisruptionBudget blocks the drain"
-                      : ", and no PodDisruptionBudget blocks the drain")
+          .map(held ->
+              held
+                  ? ", but a PodDisruptionBudget blocks the drain"
+                  : ", and no PodDisruptionBudget blocks the drain")
           .orElse("; it is unknown whether a PodDisruptionBudget blocks the drain");
     }
   }
@@ -230,15 +229,14 @@ public record Risks(
     Optional<Boolean> holdBack(SinglePoint drain, List<JsonNode> pods) {
       List<JsonNode> there =
           pods.stream().filter(pod -> drain.pods().contains(Json.name(pod))).toList();
-      return objects.flatMap(
-          budgets -> {
-            if (budgets.stream().anyMatch(it -> covers(it, there) && allows(it) < drain.fatal())) {
-              return Optional.of(true);
-            }
-            return budgets.stream().anyMatch(Budgets::hasExpressions)
-                ? Optional.empty()
-                : Optional.of(false);
-          });
+      return objects.flatMap(budgets -> {
+        if (budgets.stream().anyMatch(it -> covers(it, there) && allows(it) < drain.fatal())) {
+          return Optional.of(true);
+        }
+        return budgets.stream().anyMatch(Budgets::hasExpressions)
+            ? Optional.empty()
+            : Optional.of(false);
+      });
     }
 
     private static boolean covers(JsonNode budget, List<JsonNode> pods) {

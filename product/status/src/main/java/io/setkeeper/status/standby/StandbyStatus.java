@@ -52,20 +52,18 @@ public record StandbyStatus(
     boolean isAnnounced =
         snapshot.join().filter(it -> it.phase() == Join.Phase.ANNOUNCE).isPresent();
     return StandbyView.of(snapshot, decision)
-        .map(
-            view -> {
-              List<SiteMember> members =
-                  view.sites().other().stream().map(it -> member(view, it)).toList();
-              return new StandbyStatus(
-                  view.sites().role(),
-                  view.state(),
-                  view.lagSeconds(),
-                  view.dataTime(),
-                  members,
-                  new StandbyWarnings(
-                          view, members, isAnnounced, "statefulset/" + set.name(), commands)
-                      .find());
-            });
+        .map(view -> {
+          List<SiteMember> members =
+              view.sites().other().stream().map(it -> member(view, it)).toList();
+          return new StandbyStatus(
+              view.sites().role(),
+              view.state(),
+              view.lagSeconds(),
+              view.dataTime(),
+              members,
+              new StandbyWarnings(view, members, isAnnounced, "statefulset/" + set.name(), commands)
+                  .find());
+        });
   }
 
   private static SiteMember member(StandbyView view, Member member) {

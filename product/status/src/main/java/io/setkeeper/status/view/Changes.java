@@ -25,9 +25,8 @@ public final class Changes {
     now.pvcs().entrySet().stream()
         .sorted(java.util.Map.Entry.comparingByKey())
         .filter(pvc -> !pvc.getValue().equals(before.pvcs().get(pvc.getKey())))
-        .forEach(
-            pvc ->
-                lines.add("persistentvolumeclaim/%s %s".formatted(pvc.getKey(), pvc.getValue())));
+        .forEach(pvc ->
+            lines.add("persistentvolumeclaim/%s %s".formatted(pvc.getKey(), pvc.getValue())));
     now.pods().forEach(pod -> pod(before, pod).ifPresent(lines::add));
     before.pods().stream()
         .filter(pod -> find(now, pod.name()).isEmpty())
@@ -44,23 +43,21 @@ public final class Changes {
     lines.addAll(health(before, now));
     now.status()
         .migration()
-        .filter(
-            it ->
-                !before
-                    .status()
-                    .migration()
-                    .map(MigrationStatus::stage)
-                    .equals(Optional.of(it.stage())))
+        .filter(it ->
+            !before
+                .status()
+                .migration()
+                .map(MigrationStatus::stage)
+                .equals(Optional.of(it.stage())))
         .ifPresent(it -> lines.addAll(it.lines()));
     now.status()
         .standby()
-        .filter(
-            it ->
-                !before
-                    .status()
-                    .standby()
-                    .map(StandbyStatus::summary)
-                    .equals(Optional.of(it.summary())))
+        .filter(it ->
+            !before
+                .status()
+                .standby()
+                .map(StandbyStatus::summary)
+                .equals(Optional.of(it.summary())))
         .ifPresent(it -> lines.add(it.title()));
     lines.addAll(problems(before, now));
     lines.addAll(SetTable.warnings(newWarnings(before, now), Colours.NONE));

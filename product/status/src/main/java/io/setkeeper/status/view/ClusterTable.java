@@ -64,11 +64,10 @@ public final class ClusterTable {
     status
         .snapshot()
         .known()
-        .ifPresent(
-            it ->
-                lines.add(
-                    "%s, FCV %s, balancer %s"
-                        .formatted(status.mongodb(), it.features(), status.routing().balancer())));
+        .ifPresent(it ->
+            lines.add(
+                "%s, FCV %s, balancer %s"
+                    .formatted(status.mongodb(), it.features(), status.routing().balancer())));
     status.connection().ifPresent(lines::add);
     return List.copyOf(lines);
   }

@@ -93,12 +93,11 @@ public final class OverviewTable {
       return "no backups";
     }
     return set.backups()
-        .map(
-            report ->
-                report
-                    .restoreTest()
-                    .map(restoreTest -> restoreTest(restoreTest, now))
-                    .orElse(report.isRestoreTestDisabled() ? "disabled" : "none yet"))
+        .map(report ->
+            report
+                .restoreTest()
+                .map(restoreTest -> restoreTest(restoreTest, now))
+                .orElse(report.isRestoreTestDisabled() ? "disabled" : "none yet"))
         .orElse(NONE);
   }
 

@@ -91,11 +91,10 @@ public final class SetTable {
   /** A line for each warning, with its remedy below it. */
   static List<String> warnings(List<Diagnostic> all, Colours colours) {
     return all.stream()
-        .flatMap(
-            it ->
-                Stream.concat(
-                    Stream.of(colours.waiting("Warning: " + it.cause())),
-                    it.remedy().lines().map("  "::concat)))
+        .flatMap(it ->
+            Stream.concat(
+                Stream.of(colours.waiting("Warning: " + it.cause())),
+                it.remedy().lines().map("  "::concat)))
         .toList();
   }
 

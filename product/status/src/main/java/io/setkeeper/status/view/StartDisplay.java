@@ -45,11 +45,10 @@ final class StartDisplay implements StatusOutput {
     if (terminal) {
       milestones
           .waiting(at)
-          .ifPresent(
-              what -> {
-                out.print(NO_WRAP + what + WRAP);
-                waits = true;
-              });
+          .ifPresent(what -> {
+            out.print(NO_WRAP + what + WRAP);
+            waits = true;
+          });
     }
     out.flush();
   }

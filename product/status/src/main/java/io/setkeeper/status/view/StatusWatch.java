@@ -182,13 +182,12 @@ public record StatusWatch(
             .filter(pod -> snapshot.status().primary().equals(Optional.of(pod.name())));
     return Stream.concat(writer, snapshot.pods().stream())
         .findFirst()
-        .flatMap(
-            pod ->
-                pod.containers().stream()
-                    .map(PodInfo.Container::name)
-                    .filter(name -> !name.equals(set.container()))
-                    .findFirst()
-                    .map(name -> commands.logs(pod.name(), name)));
+        .flatMap(pod ->
+            pod.containers().stream()
+                .map(PodInfo.Container::name)
+                .filter(name -> !name.equals(set.container()))
+                .findFirst()
+                .map(name -> commands.logs(pod.name(), name)));
   }
 
   /** Shows the set until the process ends. */

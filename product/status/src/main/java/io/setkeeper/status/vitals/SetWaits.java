@@ -41,13 +41,12 @@ record SetWaits(
   /** Empty if no pod is primary. */
   static Optional<SetWaits> of(Snapshot snapshot, Map<String, MemberWaits> reported) {
     return snapshot.pods().stream()
-        .flatMap(
-            it ->
-                snapshot.mongod(it.name()) instanceof Mongod.InSet in
-                        && in.writable()
-                        && !it.isStalled()
-                    ? Stream.of(new SetWaits(snapshot, it.name(), in, reported))
-                    : Stream.empty())
+        .flatMap(it ->
+            snapshot.mongod(it.name()) instanceof Mongod.InSet in
+                    && in.writable()
+                    && !it.isStalled()
+                ? Stream.of(new SetWaits(snapshot, it.name(), in, reported))
+                : Stream.empty())
         .max(Comparator.comparingLong(it -> it.primary().term()));
   }
 
@@ -70,10 +69,8 @@ record SetWaits(
   Stream<Diagnostic> warnings(JsonNode statefulSet, RemedyCommands commands) {
     List<DelayedMembers.Seat> seats =
         primary.config().members().stream()
-            .map(
-                it ->
-                    DelayedMembers.Seat.of(
-                        statefulSet, it, snapshot.pod(it.host()).map(Pod::ordinal)))
+            .map(it ->
+                DelayedMembers.Seat.of(statefulSet, it, snapshot.pod(it.host()).map(Pod::ordinal)))
             .toList();
     return Stream.of(
             majority().or(this::defaultWriteConcern).or(() -> flowControl(commands)).stream(),
@@ -86,25 +83,23 @@ record SetWaits(
   private Optional<Diagnostic> majority() {
     List<Member> voters = withData().stream().filter(Member::voting).toList();
     return shortage(voters, Math.min(primary.config().majority(), voters.size()))
-        .map(
-            it ->
-                StatusCode.MAJORITY_WRITES_WAITING.warning(
-                    "pod/" + pod,
-                    "majority writes on %s wait, because they need %s".formatted(pod, it),
-                    "They continue when enough voters are back and current. To take the vote of one that stays away: docs/operate/waits.md#majority-writes"));
+        .map(it ->
+            StatusCode.MAJORITY_WRITES_WAITING.warning(
+                "pod/" + pod,
+                "majority writes on %s wait, because they need %s".formatted(pod, it),
+                "They continue when enough voters are back and current. To take the vote of one that stays away: docs/operate/waits.md#majority-writes"));
   }
 
   /** The config servers hold the default of the shards, whose members it is about. */
   private Optional<Diagnostic> defaultWriteConcern() {
     return shortage(withData(), own().defaultW())
         .filter(_ -> primary.compatibility().filter(it -> it.sharded()).isEmpty())
-        .map(
-            it ->
-                StatusCode.DEFAULT_WRITE_CONCERN_UNMET.warning(
-                    "pod/" + pod,
-                    "writes with the default write concern %s, because they need %s"
-                        .formatted(own().defaultW() > withData().size() ? "fail" : "wait", it),
-                    USE_MAJORITY));
+        .map(it ->
+            StatusCode.DEFAULT_WRITE_CONCERN_UNMET.warning(
+                "pod/" + pod,
+                "writes with the default write concern %s, because they need %s"
+                    .formatted(own().defaultW() > withData().size() ? "fail" : "wait", it),
+                USE_MAJORITY));
   }
 
   /**

@@ -155,27 +155,20 @@ record VitalWarnings(JsonNode statefulSet, List<MemberVitals> members, RemedyCom
     return declared.errors().stream()
         .findFirst()
         .map(it -> CheckCode.OPLOG_SETTINGS.warning(it, "Correct or remove it"))
-        .or(
-            () ->
-                members.stream()
-                    .flatMap(
-                        it ->
-                            it
-                                .oplog()
-                                .flatMap(oplog -> notApplied(declared.spec(), it, oplog))
-                                .stream())
-                    .findFirst())
-        .or(
-            () ->
-                PodTemplate.of(statefulSet)
-                    .member()
-                    .flatMap(declared::missingOption)
-                    .map(
-                        it ->
-                            CheckCode.OPLOG_SETTINGS.warning(
-                                "mongod lacks %s, so it does not start with the declared retention"
-                                    .formatted(it),
-                                "Run setkeeper modernize on your manifests and apply them, or set the chart's oplog.minRetention")));
+        .or(() ->
+            members.stream()
+                .flatMap(it ->
+                    it.oplog().flatMap(oplog -> notApplied(declared.spec(), it, oplog)).stream())
+                .findFirst())
+        .or(() ->
+            PodTemplate.of(statefulSet)
+                .member()
+                .flatMap(declared::missingOption)
+                .map(it ->
+                    CheckCode.OPLOG_SETTINGS.warning(
+                        "mongod lacks %s, so it does not start with the declared retention"
+                            .formatted(it),
+                        "Run setkeeper modernize on your manifests and apply them, or set the chart's oplog.minRetention")));
   }
 
   private Optional<Diagnostic> notApplied(OplogSpec spec, MemberVitals member, OplogWindow oplog) {
@@ -223,11 +216,10 @@ record VitalWarnings(JsonNode statefulSet, List<MemberVitals> members, RemedyCom
     }
     String deployment = new StatefulSetObject(statefulSet).deployment();
     return MaintenanceAnnotations.failure(statefulSet)
-        .map(
-            why ->
-                StatusCode.MAINTENANCE_FAILED.warning(
-                    "the last maintenance run failed: " + why,
-                    "After you fix the cause, run it again: "
-                        + commands.setkeeper("maintain", deployment)));
+        .map(why ->
+            StatusCode.MAINTENANCE_FAILED.warning(
+                "the last maintenance run failed: " + why,
+                "After you fix the cause, run it again: "
+                    + commands.setkeeper("maintain", deployment)));
   }
 }

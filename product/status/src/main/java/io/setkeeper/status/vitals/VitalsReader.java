@@ -77,11 +77,10 @@ public final class VitalsReader {
   public SetVitals read(Snapshot snapshot, CertificateStatus certificate, Instant now) {
     List<Member> answering =
         snapshot.pods().stream()
-            .flatMap(
-                pod ->
-                    snapshot.mongod(pod.name()) instanceof Mongod.InSet in
-                        ? Stream.of(new Member(pod, in.state()))
-                        : Stream.empty())
+            .flatMap(pod ->
+                snapshot.mongod(pod.name()) instanceof Mongod.InSet in
+                    ? Stream.of(new Member(pod, in.state()))
+                    : Stream.empty())
             .toList();
     if (now.isAfter(expiry) || !answering.equals(queried)) {
       List<JsonNode> pods = set.pods(kube);
@@ -122,10 +121,8 @@ public final class VitalsReader {
     Optional<Diagnostic> hidden =
         HiddenVolume.in(new StatefulSetObject(statefulSet).template(this::configMap), pods)
             .filter(_ -> !commands.runtime().isLocal())
-            .map(
-                it ->
-                    CheckCode.NO_VOLUME.warning(
-                        "statefulset/" + set.name(), it.cause(), it.remedy()));
+            .map(it ->
+                CheckCode.NO_VOLUME.warning("statefulset/" + set.name(), it.cause(), it.remedy()));
     return Stream.concat(
         Stream.concat(hidden.stream(), ofSecrets(statefulSet)),
         new VitalWarnings(statefulSet, members, commands)
@@ -177,10 +174,9 @@ public final class VitalsReader {
     return template
         .server()
         .flatMap(mongod -> mongod.mount(template.spec(), mongod.dataDirectory()))
-        .flatMap(
-            data ->
-                capacity(data.volume(), pvcs, disk)
-                    .map(it -> new MemberVitals.Volume(Json.text(data.volume(), "name"), it)));
+        .flatMap(data ->
+            capacity(data.volume(), pvcs, disk)
+                .map(it -> new MemberVitals.Volume(Json.text(data.volume(), "name"), it)));
   }
 
   /** For a PVC that the user may not read, the size of its file system stands in. */

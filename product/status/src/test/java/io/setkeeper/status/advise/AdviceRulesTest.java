@@ -57,16 +57,19 @@ class AdviceRulesTest {
       "ns": "shop.orders", "appName": "billing", "planSummary": "IXSCAN { due: 1 }",
       "command": {"find": "orders", "filter": {"paid": "s3cret"}, "sort": {"due": -1}, "limit": 5, "$db": "shop"},
       "keysExamined": 2000000, "docsExamined": 2000000, "nreturned": 0, "durationMillis": 138000,
-      "storage": {"data": {"bytesRead": 50000000000, "timeReadingMicros": 60000000}}""";
+      "storage": {"data": {"bytesRead": 50000000000, "timeReadingMicros": 60000000}}\
+      """;
   private static final String TRANSACTION =
       """
       {"client": "10.0.0.7:4000", "appName": "cart", "active": false,
        "lsid": {"id": {"$binary": {"base64": "AAECAwQFBgcICQoLDA0ODw=="}}, "uid": {"$binary": {"base64": "AAAA"}}},
-       "transaction": {"timeOpenMicros": 25000000}}""";
+       "transaction": {"timeOpenMicros": 25000000}}\
+      """;
   private static final String LONG_FIND =
       """
       {"client": "10.0.0.7:4000", "op": "query", "ns": "shop.orders", "opid": 77,
-       "microsecs_running": 45000000, "command": {"find": "orders", "filter": {"a": "s3cret"}}}""";
+       "microsecs_running": 45000000, "command": {"find": "orders", "filter": {"a": "s3cret"}}}\
+      """;
 
   /** The growth of the primary's counters in each of the two seconds. */
   private final Map<String, long[]> rates = new HashMap<>();
@@ -144,7 +147,8 @@ class AdviceRulesTest {
     slow.add(
         """
         "ns": "shop.orders", "command": {"find": "orders", "filter": {"_id": 1}}, "durationMillis": 9000,
-        "storage": {"data": {"bytesRead": 90000000000, "timeReadingMicros": 1000}}""");
+        "storage": {"data": {"bytesRead": 90000000000, "timeReadingMicros": 1000}}\
+        """);
 
     assertThat(codes()).containsExactly("limit-cache");
   }
@@ -208,7 +212,8 @@ class AdviceRulesTest {
       slow.add(
           """
           "ns": "shop.orders", "command": {"insert": "orders"}, "durationMillis": 3000,
-          "waitForWriteConcernDurationMillis": 2990""");
+          "waitForWriteConcernDurationMillis": 2990\
+          """);
     }
 
     assertThat(codes()).containsExactly("limit-replication");
@@ -222,7 +227,8 @@ class AdviceRulesTest {
       slow.add(
           """
           "ns": "shop.orders", "command": {"insert": "orders"}, "durationMillis": %d,
-          "waitForWriteConcernDurationMillis": %d"""
+          "waitForWriteConcernDurationMillis": %d\
+          """
               .formatted(millis + 10, millis));
     }
 
@@ -377,14 +383,11 @@ class AdviceRulesTest {
   @Test
   void sparseFilesAreReplacedByAnInitialSyncWithThePrimaryLast() {
     Map.of("shop-0", 900, "shop-1", 400, "shop-2", 800)
-        .forEach(
-            (pod, free) ->
-                spaces.put(
-                    pod,
-                    List.of(
-                        Json.object()
-                            .put("totalSize", 1e9)
-                            .put("totalFreeStorageSize", free * 1e6))));
+        .forEach((pod, free) ->
+            spaces.put(
+                pod,
+                List.of(
+                    Json.object().put("totalSize", 1e9).put("totalFreeStorageSize", free * 1e6))));
 
     assertThat(first().commands())
         .containsExactly(
@@ -465,7 +468,8 @@ class AdviceRulesTest {
               Json.parse(
                   """
                   {"name": "%1$s", "spec": {"name": "%1$s", "key": %2$s},
-                   "accesses": {"ops": %3$d, "since": {"$date": "%4$s"}}}"""
+                   "accesses": {"ops": %3$d, "since": {"$date": "%4$s"}}}\
+                  """
                       .formatted(name, key, uses[i], NOW.minus(age))));
     }
   }
@@ -479,12 +483,11 @@ class AdviceRulesTest {
       values.putAll(gauges);
       rates.forEach((path, it) -> values.put(path, Arrays.stream(it, 0, second).sum()));
     }
-    values.forEach(
-        (path, value) -> {
-          int last = path.lastIndexOf('/');
-          (last == 0 ? status : status.withObject(path.substring(0, last)))
-              .put(path.substring(last + 1), value);
-        });
+    values.forEach((path, value) -> {
+      int last = path.lastIndexOf('/');
+      (last == 0 ? status : status.withObject(path.substring(0, last)))
+          .put(path.substring(last + 1), value);
+    });
     return status;
   }
 
@@ -532,15 +535,14 @@ class AdviceRulesTest {
     JsonNode sizes = Json.object().put("count", 2_000_000).put("size", 1L << 30);
     List<CollectionSample> collections =
         Stream.of(0, 1, 2)
-            .map(
-                it ->
-                    new CollectionSample(
-                        "shop.orders",
-                        entry,
-                        it == 0 ? sizes : Json.object(),
-                        indexes.get(it),
-                        multikey,
-                        List.of()))
+            .map(it ->
+                new CollectionSample(
+                    "shop.orders",
+                    entry,
+                    it == 0 ? sizes : Json.object(),
+                    indexes.get(it),
+                    multikey,
+                    List.of()))
             .toList();
     SetSample set =
         new SetSample(

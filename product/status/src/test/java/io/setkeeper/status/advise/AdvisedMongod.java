@@ -82,16 +82,15 @@ final class AdvisedMongod implements AutoCloseable, Commands {
     return Document.parse(
         PLACEHOLDER
             .matcher(template)
-            .replaceAll(
-                it -> {
-                  if (it.group(1) == null) {
-                    return String.valueOf(number);
-                  }
-                  int figure = Integer.parseInt(it.group(1));
-                  return it.group(2) == null
-                      ? String.valueOf(random.nextInt(figure))
-                      : it.group(random.nextInt(100) < figure ? 2 : 3);
-                }));
+            .replaceAll(it -> {
+              if (it.group(1) == null) {
+                return String.valueOf(number);
+              }
+              int figure = Integer.parseInt(it.group(1));
+              return it.group(2) == null
+                  ? String.valueOf(random.nextInt(figure))
+                  : it.group(random.nextInt(100) < figure ? 2 : 3);
+            }));
   }
 
   /** Creates indexes of the collection c, and names those without a name by their specification. */

@@ -31,10 +31,9 @@ class DirectRepositoryReaderTest {
 
   @Test
   void withoutResticTheMessageSaysHowToGetIt() {
-    assertThatThrownBy(
-            () ->
-                new DirectRepositoryReader(
-                    BUCKET, new Environment(Map.of("PATH", directory.toString()))))
+    assertThatThrownBy(() ->
+            new DirectRepositoryReader(
+                BUCKET, new Environment(Map.of("PATH", directory.toString()))))
         .hasMessageContaining("apt-get install restic");
   }
 

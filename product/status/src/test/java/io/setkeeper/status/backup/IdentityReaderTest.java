@@ -25,12 +25,14 @@ class IdentityReaderTest {
   private static final String CONTAINER =
       """
       {"name": "backup", "command": ["java"], "envFrom": [{"secretRef": {"name": "backup"}}],
-       "env": [{"name": "SETKEEPER_BACKUP_OF", "value": "shop/mongo"}%s]}""";
+       "env": [{"name": "SETKEEPER_BACKUP_OF", "value": "shop/mongo"}%s]}\
+      """;
 
   private final ObjectNode statefulSet =
       Json.parse(
           """
-          {"metadata": {"namespace": "shop"}, "spec": {"template": {"spec": {"containers": [%s]}}}}"""
+          {"metadata": {"namespace": "shop"}, "spec": {"template": {"spec": {"containers": [%s]}}}}\
+          """
               .formatted(CONTAINER.formatted("")));
   @AutoClose private final FakeApi api;
   @AutoClose private final Kube kube;

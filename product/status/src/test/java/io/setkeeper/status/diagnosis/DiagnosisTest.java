@@ -41,22 +41,22 @@ class DiagnosisTest {
           JsonMapper.shared()
               .readTree(
                   """
-    {"containers": [
-      {"name": "mongo", "image": "mongo:8.0",
-       "command": ["mongod", "--replSet=db", "--tlsMode=requireTLS", "--keyFile=/auth/key",
-         "--tlsCAFile=/tls/ca.crt", "--tlsCertificateKeyFile=/tls/tls-combined.pem"],
-       "envFrom": [{"configMapRef": {"name": "tuning"}},
-         {"secretRef": {"name": "extra", "optional": true}}],
-       "volumeMounts": [{"name": "tls", "mountPath": "/tls"},
-         {"name": "auth", "mountPath": "/auth"}]},
-      {"name": "setkeeper", "image": "setkeeper/keeper", "env": [
-        {"name": "SETKEEPER_KEY_FILE", "value": "/auth/key"},
-        {"name": "MONGODB_PASSWORD",
-         "valueFrom": {"secretKeyRef": {"name": "db-auth", "key": "password"}}}]}],
-     "volumes": [{"name": "tls", "secret": {"secretName": "db-tls"}},
-       {"name": "auth",
-        "secret": {"secretName": "db-auth", "items": [{"key": "k", "path": "key"}]}}]}
-    """),
+                  {"containers": [
+                    {"name": "mongo", "image": "mongo:8.0",
+                     "command": ["mongod", "--replSet=db", "--tlsMode=requireTLS", "--keyFile=/auth/key",
+                       "--tlsCAFile=/tls/ca.crt", "--tlsCertificateKeyFile=/tls/tls-combined.pem"],
+                     "envFrom": [{"configMapRef": {"name": "tuning"}},
+                       {"secretRef": {"name": "extra", "optional": true}}],
+                     "volumeMounts": [{"name": "tls", "mountPath": "/tls"},
+                       {"name": "auth", "mountPath": "/auth"}]},
+                    {"name": "setkeeper", "image": "setkeeper/keeper", "env": [
+                      {"name": "SETKEEPER_KEY_FILE", "value": "/auth/key"},
+                      {"name": "MONGODB_PASSWORD",
+                       "valueFrom": {"secretKeyRef": {"name": "db-auth", "key": "password"}}}]}],
+                   "volumes": [{"name": "tls", "secret": {"secretName": "db-tls"}},
+                     {"name": "auth",
+                      "secret": {"secretName": "db-auth", "items": [{"key": "k", "path": "key"}]}}]}
+                  """),
           ConfigMaps.NONE);
 
   private final Map<String, ObjectNode> objects = new HashMap<>();
@@ -321,15 +321,14 @@ class DiagnosisTest {
   private String running(Authority... issuers) {
     return text(
         IntStream.range(0, issuers.length)
-            .mapToObj(
-                i ->
-                    new Server(
-                        "db-" + i,
-                        POD,
-                        Optional.empty(),
-                        Optional.of(new CertificateText("served", issuers[i].memberPem("db"))),
-                        false,
-                        false))
+            .mapToObj(i ->
+                new Server(
+                    "db-" + i,
+                    POD,
+                    Optional.empty(),
+                    Optional.of(new CertificateText("served", issuers[i].memberPem("db"))),
+                    false,
+                    false))
             .toList());
   }
 

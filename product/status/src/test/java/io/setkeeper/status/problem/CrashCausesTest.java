@@ -40,15 +40,15 @@ class CrashCausesTest {
     JsonNode pod =
         read(
             """
-        metadata: {name: tea-0, uid: first}
-        spec: {containers: [{name: mongod, command: [mongod, --replSet, rs0]}]}
-        status:
-          containerStatuses:
-          - name: mongod
-            restartCount: %d
-            state: {waiting: {reason: CrashLoopBackOff}}
-            lastState: {terminated: {exitCode: %d}}
-        """
+            metadata: {name: tea-0, uid: first}
+            spec: {containers: [{name: mongod, command: [mongod, --replSet, rs0]}]}
+            status:
+              containerStatuses:
+              - name: mongod
+                restartCount: %d
+                state: {waiting: {reason: CrashLoopBackOff}}
+                lastState: {terminated: {exitCode: %d}}
+            """
                 .formatted(restarts, exitCode));
     JsonNode ready =
         read("{metadata: {name: tea-1}, status: {conditions: [{type: Ready, status: 'True'}]}}");

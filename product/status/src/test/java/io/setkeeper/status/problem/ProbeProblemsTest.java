@@ -22,11 +22,11 @@ class ProbeProblemsTest {
     JsonNode pod =
         read(
             """
-      metadata: {name: tea-0, uid: tea-0 %s}
-      spec: {containers: [{name: mongod, image: %s}]}
-      status:
-        containerStatuses: [{name: mongod, ready: false, state: {running: {startedAt: '%s'}}}]
-      """
+            metadata: {name: tea-0, uid: tea-0 %s}
+            spec: {containers: [{name: mongod, image: %s}]}
+            status:
+              containerStatuses: [{name: mongod, ready: false, state: {running: {startedAt: '%s'}}}]
+            """
                 .formatted(metadata, image, STARTED));
     SetObjects set = set(List.of(pod), event("tea-0", "Unhealthy", failure));
     return new ProbeProblems(set, COMMANDS, STARTED.plusSeconds(age))

@@ -120,16 +120,15 @@ class ProblemsTest {
 
     assertThat(containers(pod, "Error parsing command line: unrecognised option '--x'\n"))
         .singleElement()
-        .satisfies(
-            problem -> {
-              assertThat(problem.cause())
-                  .isEqualTo(
-                      "the container mongod keeps crashing, because it does not accept its"
-                          + " options: unrecognised option '--x'");
-              assertThat(problem.remedy())
-                  .startsWith("Correct them in the StatefulSet")
-                  .endsWith("setkeeper logs tea-0 -c mongod --state /srv/box");
-            });
+        .satisfies(problem -> {
+          assertThat(problem.cause())
+              .isEqualTo(
+                  "the container mongod keeps crashing, because it does not accept its"
+                      + " options: unrecognised option '--x'");
+          assertThat(problem.remedy())
+              .startsWith("Correct them in the StatefulSet")
+              .endsWith("setkeeper logs tea-0 -c mongod --state /srv/box");
+        });
   }
 
   @Test

@@ -78,10 +78,9 @@ class MissingSafeguardsTest {
   void whatAnUnseenConfigFileMaySetIsUnknown() {
     assertThat(of(pod("--config /etc/mongod.conf")))
         .hasSize(2)
-        .allSatisfy(
-            it ->
-                assertThat(MissingSafeguards.json(it).toString())
-                    .contains("\"state\":\"unknown\"", "\"remedy\":null"));
+        .allSatisfy(it ->
+            assertThat(MissingSafeguards.json(it).toString())
+                .contains("\"state\":\"unknown\"", "\"remedy\":null"));
   }
 
   @Test

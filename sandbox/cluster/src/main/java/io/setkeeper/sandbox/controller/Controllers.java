@@ -128,12 +128,11 @@ public final class Controllers implements AutoCloseable {
 
   private List<List<Change>> budgets() {
     return store.all(Kinds.POD_DISRUPTION_BUDGET, "").stream()
-        .map(
-            budget ->
-                BudgetStatus.decide(
-                    budget,
-                    store.all(Kinds.POD, Json.namespace(budget)),
-                    store.all(Kinds.STATEFUL_SET, Json.namespace(budget))))
+        .map(budget ->
+            BudgetStatus.decide(
+                budget,
+                store.all(Kinds.POD, Json.namespace(budget)),
+                store.all(Kinds.STATEFUL_SET, Json.namespace(budget))))
         .toList();
   }
 

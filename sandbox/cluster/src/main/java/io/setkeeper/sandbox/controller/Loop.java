@@ -116,10 +116,9 @@ public final class Loop implements AutoCloseable {
   @Override
   public void close() {
     threads.forEach(Thread::interrupt);
-    Threads.run(
-        () -> {
-          Threads.join(threads);
-          watches.forEach(Watch::close);
-        });
+    Threads.run(() -> {
+      Threads.join(threads);
+      watches.forEach(Watch::close);
+    });
   }
 }

@@ -94,9 +94,8 @@ final class Volumes {
    */
   private boolean used(ObjectNode pvc) {
     return view.pods().stream()
-        .filter(
-            pod ->
-                Json.namespace(pod).equals(Json.namespace(pvc)) && !new PodObject(pod).hasEnded())
+        .filter(pod ->
+            Json.namespace(pod).equals(Json.namespace(pvc)) && !new PodObject(pod).hasEnded())
         .anyMatch(pod -> new PodObject(pod).pvcs().contains(Json.name(pvc)));
   }
 
@@ -183,13 +182,12 @@ final class Volumes {
     }
     return Optional.of(Meta.annotation(pvc, BETA_CLASS))
         .filter(name -> !name.isEmpty())
-        .or(
-            () ->
-                view.classes().stream()
-                    .filter(c -> Meta.annotation(c, DEFAULT_CLASS).equals("true"))
-                    .map(Json::name)
-                    .sorted()
-                    .findFirst());
+        .or(() ->
+            view.classes().stream()
+                .filter(c -> Meta.annotation(c, DEFAULT_CLASS).equals("true"))
+                .map(Json::name)
+                .sorted()
+                .findFirst());
   }
 
   private Note succeeded(ObjectNode pvc, ObjectNode storageClass) {

@@ -101,9 +101,8 @@ public record MongodArguments(
     request.args().forEach(Json.list(container, "args")::add);
     request
         .environment()
-        .forEach(
-            (name, value) ->
-                Json.list(container, "env").addObject().put("name", name).put("value", value));
+        .forEach((name, value) ->
+            Json.list(container, "env").addObject().put("name", name).put("value", value));
     return new Container("containers", 0, container);
   }
 
@@ -133,14 +132,13 @@ public record MongodArguments(
     return request
         .mounted(path)
         .filter(Files::isRegularFile)
-        .flatMap(
-            file -> {
-              try {
-                return Optional.of(new ContainerFiles.TextFile("", path, Files.readString(file)));
-              } catch (IOException unreadable) {
-                return Optional.empty();
-              }
-            });
+        .flatMap(file -> {
+          try {
+            return Optional.of(new ContainerFiles.TextFile("", path, Files.readString(file)));
+          } catch (IOException unreadable) {
+            return Optional.empty();
+          }
+        });
   }
 
   /**

@@ -84,10 +84,9 @@ public record MongodImage(List<String> command, boolean jvm, List<String> parame
     }
     return mongosBeside(Path.of(command.getFirst()))
         .map(Path::toString)
-        .orElseThrow(
-            () ->
-                new CannotRunException(
-                    "there is no mongos beside %s: install the same version of mongos there"
-                        .formatted(command.getFirst())));
+        .orElseThrow(() ->
+            new CannotRunException(
+                "there is no mongos beside %s: install the same version of mongos there"
+                    .formatted(command.getFirst())));
   }
 }

@@ -91,12 +91,11 @@ public record ClusterAdmission(String serviceAddresses) implements Admission {
             .mapToObj(last -> serviceAddresses + "." + last)
             .filter(address -> !taken.contains(address))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    StatusException.forbidden(
-                        Kinds.SERVICE,
-                        Json.name(service),
-                        "all %d addresses for services are in use".formatted(LAST - FIRST + 1)));
+            .orElseThrow(() ->
+                StatusException.forbidden(
+                    Kinds.SERVICE,
+                    Json.name(service),
+                    "all %d addresses for services are in use".formatted(LAST - FIRST + 1)));
     spec.put("clusterIP", free);
     Json.list(spec, "clusterIPs").removeAll().add(free);
   }

@@ -45,9 +45,8 @@ final class PodColumns {
   private static String ready(ObjectNode pod) {
     long ready =
         containers(pod).stream()
-            .filter(
-                status ->
-                    status.path("ready").asBoolean(false) && Json.has(status, "state", "running"))
+            .filter(status ->
+                status.path("ready").asBoolean(false) && Json.has(status, "state", "running"))
             .count();
     return ready + "/" + Json.at(pod, "spec", "containers").size();
   }

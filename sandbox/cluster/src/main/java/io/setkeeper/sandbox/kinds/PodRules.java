@@ -44,10 +44,9 @@ final class PodRules implements Rules {
   private static String qualityOfService(ObjectNode spec) {
     boolean asks =
         Fields.objects(spec, "containers").stream()
-            .anyMatch(
-                container ->
-                    !Json.at(container, "resources", "requests").isEmpty()
-                        || !Json.at(container, "resources", "limits").isEmpty());
+            .anyMatch(container ->
+                !Json.at(container, "resources", "requests").isEmpty()
+                    || !Json.at(container, "resources", "limits").isEmpty());
     return asks ? "Burstable" : "BestEffort";
   }
 

@@ -69,10 +69,9 @@ public final class Addresses {
         given.keySet().stream()
             .filter(name -> !living.contains(name))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new CannotRunException(
-                        "no address left for pod " + pod + ": a sandbox has room for 190 pods"));
+            .orElseThrow(() ->
+                new CannotRunException(
+                    "no address left for pod " + pod + ": a sandbox has room for 190 pods"));
     Integer number = given.remove(gone);
     return number == null ? FIRST : number;
   }

@@ -41,10 +41,9 @@ public record FileCopyImage() implements ImageLauncher {
         commands(Fields.texts(container.tree(), "command"), Fields.texts(container.tree(), "args"));
     return !commands.isEmpty()
         && commands.stream()
-            .allMatch(
-                words ->
-                    PROGRAMS.contains(program(words))
-                        && words.stream().allMatch(WORD.asMatchPredicate()));
+            .allMatch(words ->
+                PROGRAMS.contains(program(words))
+                    && words.stream().allMatch(WORD.asMatchPredicate()));
   }
 
   @Override
@@ -107,11 +106,10 @@ public record FileCopyImage() implements ImageLauncher {
         .mounted(word)
         .map(Path::normalize)
         .filter(path -> path.startsWith(own))
-        .orElseThrow(
-            () ->
-                new CannotRunException(
-                    "container %s has the argument %s, but the sandbox copies files only between the pod's Secrets, ConfigMaps and emptyDirs"
-                        .formatted(request.container(), word)))
+        .orElseThrow(() ->
+            new CannotRunException(
+                "container %s has the argument %s, but the sandbox copies files only between the pod's Secrets, ConfigMaps and emptyDirs"
+                    .formatted(request.container(), word)))
         .toString();
   }
 }

@@ -248,11 +248,10 @@ public final class Node implements AutoCloseable {
     loops.forEach(Loop::close);
     List<Thread> closers =
         runners.values().stream().map(runner -> Thread.ofVirtual().start(runner::close)).toList();
-    Threads.run(
-        () -> {
-          Threads.join(closers);
-          watches.forEach(Watch::close);
-        });
+    Threads.run(() -> {
+      Threads.join(closers);
+      watches.forEach(Watch::close);
+    });
   }
 
   /** The Node object, which represents this machine. */

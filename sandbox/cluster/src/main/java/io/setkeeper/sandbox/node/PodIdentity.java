@@ -106,10 +106,9 @@ record PodIdentity(ObjectNode pod, String address, Path directory, NodeContext c
         !Json.has(pod, "spec", "enableServiceLinks")
             || Fields.flag(pod, "spec", "enableServiceLinks");
     return store().all(Kinds.SERVICE, "").stream()
-        .filter(
-            s ->
-                Meta.key(s).equals("default/kubernetes")
-                    || (links && Json.namespace(s).equals(Json.namespace(pod))))
+        .filter(s ->
+            Meta.key(s).equals("default/kubernetes")
+                || (links && Json.namespace(s).equals(Json.namespace(pod))))
         .toList();
   }
 

@@ -182,19 +182,18 @@ final class PodRunner {
     }
     Thread.ofVirtual()
         .name("end " + pod.key())
-        .start(
-            () -> {
-              containers.stream()
-                  .map(ContainerRunner::snapshot)
-                  .filter(s -> s.state() instanceof ContainerState.Running)
-                  .forEach(s -> killing(s.name()));
-              if (!grace.isZero() && FinalArchives.isSetStopping(pod)) {
-                archive();
-              }
-              stopAll(grace, true);
-              clear();
-              gone();
-            });
+        .start(() -> {
+          containers.stream()
+              .map(ContainerRunner::snapshot)
+              .filter(s -> s.state() instanceof ContainerState.Running)
+              .forEach(s -> killing(s.name()));
+          if (!grace.isZero() && FinalArchives.isSetStopping(pod)) {
+            archive();
+          }
+          stopAll(grace, true);
+          clear();
+          gone();
+        });
   }
 
   private void killing(String container) {

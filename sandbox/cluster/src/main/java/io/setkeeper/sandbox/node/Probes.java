@@ -68,13 +68,12 @@ final class Probes implements AutoCloseable {
   private void begun() {
     Optional<Probe> readiness = Probe.of(container, "readinessProbe");
     observer.observed(true, readiness.isEmpty());
-    readiness.ifPresent(
-        p ->
-            spawn(
-                READINESS,
-                p,
-                () -> observer.observed(true, true),
-                () -> observer.observed(true, false)));
+    readiness.ifPresent(p ->
+        spawn(
+            READINESS,
+            p,
+            () -> observer.observed(true, true),
+            () -> observer.observed(true, false)));
     Probe.of(container, "livenessProbe")
         .ifPresent(
             p -> spawn("Liveness", p, () -> {}, last(() -> unhealthy.accept("liveness", p))));

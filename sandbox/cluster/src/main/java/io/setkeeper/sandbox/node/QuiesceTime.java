@@ -50,17 +50,16 @@ final class QuiesceTime {
         .arguments()
         .map(List::of)
         .flatMap(QuiesceTime::address)
-        .ifPresent(
-            mongod -> {
-              try (Socket socket = new Socket()) {
-                socket.connect(mongod, TIMEOUT_MILLIS);
-                socket.setSoTimeout(TIMEOUT_MILLIS);
-                socket.getOutputStream().write(setParameter());
-                int _ = socket.getInputStream().read(); // in effect once mongod has replied
-              } catch (IOException e) {
-                LOG.debug("mongod at {} keeps its own quiesce period: {}", mongod, e.getMessage());
-              }
-            });
+        .ifPresent(mongod -> {
+          try (Socket socket = new Socket()) {
+            socket.connect(mongod, TIMEOUT_MILLIS);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
+            socket.getOutputStream().write(setParameter());
+            int _ = socket.getInputStream().read(); // in effect once mongod has replied
+          } catch (IOException e) {
+            LOG.debug("mongod at {} keeps its own quiesce period: {}", mongod, e.getMessage());
+          }
+        });
   }
 
   /**

@@ -35,23 +35,22 @@ final class Metadata {
   static void labels(JsonNode labels, String field, Causes causes) {
     labels
         .propertyStream()
-        .forEach(
-            label -> {
-              keyObjection(label.getKey())
-                  .ifPresent(objection -> causes.invalid(field, label.getKey(), objection));
-              String value = label.getValue().asString("");
-              if (value.length() > LONGEST) {
-                causes.invalid(field, value, "must be no more than 63 characters");
-              } else if (!VALUE.matcher(value).matches()) {
-                causes.invalid(
-                    field,
-                    value,
-                    "a valid label must be an empty string or consist of alphanumeric characters,"
-                        + " '-', '_' or '.', and must start and end with an alphanumeric character"
-                        + " (e.g. 'MyValue',  or 'my_value',  or '12345', regex used for validation"
-                        + " is '(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?')");
-              }
-            });
+        .forEach(label -> {
+          keyObjection(label.getKey())
+              .ifPresent(objection -> causes.invalid(field, label.getKey(), objection));
+          String value = label.getValue().asString("");
+          if (value.length() > LONGEST) {
+            causes.invalid(field, value, "must be no more than 63 characters");
+          } else if (!VALUE.matcher(value).matches()) {
+            causes.invalid(
+                field,
+                value,
+                "a valid label must be an empty string or consist of alphanumeric characters,"
+                    + " '-', '_' or '.', and must start and end with an alphanumeric character"
+                    + " (e.g. 'MyValue',  or 'my_value',  or '12345', regex used for validation"
+                    + " is '(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?')");
+          }
+        });
   }
 
   private static Optional<String> keyObjection(String key) {

@@ -104,17 +104,15 @@ class Fabric8Test {
       client
           .pods()
           .withName("mongo-0")
-          .edit(
-              pod ->
-                  new PodBuilder(pod).editMetadata().addToLabels("x", "y").endMetadata().build());
+          .edit(pod ->
+              new PodBuilder(pod).editMetadata().addToLabels("x", "y").endMetadata().build());
       server.store().delete(Kinds.POD, "default", "mongo-1", DeleteOptions.NOW);
       await()
           .atMost(20, SECONDS)
-          .untilAsserted(
-              () ->
-                  assertThat(seen)
-                      .containsExactly(
-                          "add mongo-0", "add mongo-1", "update mongo-0", "delete mongo-1"));
+          .untilAsserted(() ->
+              assertThat(seen)
+                  .containsExactly(
+                      "add mongo-0", "add mongo-1", "update mongo-0", "delete mongo-1"));
       assertThat(informer.isRunning()).isTrue();
     }
   }
@@ -140,12 +138,11 @@ class Fabric8Test {
         new ConfigMapBuilder().withNewMetadata().withName("mongo-setkeeper").endMetadata().build();
     ConfigMap old = client.configMaps().resource(record).create();
     client.configMaps().resource(new ConfigMapBuilder(old).addToData("a", "1").build()).update();
-    assertThatThrownBy(
-            () ->
-                client
-                    .configMaps()
-                    .resource(new ConfigMapBuilder(old).addToData("a", "2").build())
-                    .update())
+    assertThatThrownBy(() ->
+            client
+                .configMaps()
+                .resource(new ConfigMapBuilder(old).addToData("a", "2").build())
+                .update())
         .hasMessageContaining("the object has been modified");
   }
 

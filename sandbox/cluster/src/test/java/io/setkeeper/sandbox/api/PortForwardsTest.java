@@ -58,12 +58,10 @@ class PortForwardsTest {
     client
         .pods()
         .withName("mongo-0")
-        .editStatus(
-            p ->
-                new PodBuilder(p)
-                    .withStatus(
-                        new PodStatusBuilder().withPhase(phase).withPodIP("127.0.0.1").build())
-                    .build());
+        .editStatus(p ->
+            new PodBuilder(p)
+                .withStatus(new PodStatusBuilder().withPhase(phase).withPodIP("127.0.0.1").build())
+                .build());
   }
 
   private LocalPortForward forward(int port) {
@@ -119,14 +117,13 @@ class PortForwardsTest {
       assertThat(client.getInputStream().read()).isEqualTo(-1);
       await()
           .atMost(1, MINUTES)
-          .untilAsserted(
-              () ->
-                  assertThat(
-                          Stream.concat(
-                                  forward.getServerThrowables().stream(),
-                                  forward.getClientThrowables().stream())
-                              .map(Throwable::toString))
-                      .anyMatch(words -> words.contains("error forwarding port " + nobody)));
+          .untilAsserted(() ->
+              assertThat(
+                      Stream.concat(
+                              forward.getServerThrowables().stream(),
+                              forward.getClientThrowables().stream())
+                          .map(Throwable::toString))
+                  .anyMatch(words -> words.contains("error forwarding port " + nobody)));
     }
   }
 
@@ -138,10 +135,9 @@ class PortForwardsTest {
       assertThat(client.getInputStream().read()).isEqualTo(-1);
       await()
           .atMost(1, MINUTES)
-          .untilAsserted(
-              () ->
-                  assertThat(forward.getServerThrowables())
-                      .hasAtLeastOneElementOfType(WebSocketHandshakeException.class));
+          .untilAsserted(() ->
+              assertThat(forward.getServerThrowables())
+                  .hasAtLeastOneElementOfType(WebSocketHandshakeException.class));
     }
   }
 

@@ -14,13 +14,12 @@ class BudgetStatusTest {
   private static final List<ObjectNode> SETS =
       List.of(Yaml.parse("{metadata: {uid: set}, spec: {replicas: 5}}"));
   private static final List<ObjectNode> FOUR_READY =
-      Stream.generate(
-              () ->
-                  Yaml.parse(
-                      """
-                      metadata: {ownerReferences: [{uid: set, controller: true}]}
-                      status: {phase: Running, conditions: [{type: Ready, status: "True"}]}
-                      """))
+      Stream.generate(() ->
+              Yaml.parse(
+                  """
+                  metadata: {ownerReferences: [{uid: set, controller: true}]}
+                  status: {phase: Running, conditions: [{type: Ready, status: "True"}]}
+                  """))
           .limit(4)
           .toList();
 

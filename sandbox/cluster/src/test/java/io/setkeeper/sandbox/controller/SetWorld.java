@@ -62,16 +62,15 @@ final class SetWorld {
 
   /** Makes all existing pods ready. */
   SetWorld ready() {
-    pods.forEach(
-        pod ->
-            pod.set(
-                "status",
-                Yaml.parse(
-                    """
-                    phase: Running
-                    conditions:
-                    - {type: Ready, status: "True", lastTransitionTime: "2026-11-23T09:59:50Z"}
-                    """)));
+    pods.forEach(pod ->
+        pod.set(
+            "status",
+            Yaml.parse(
+                """
+                phase: Running
+                conditions:
+                - {type: Ready, status: "True", lastTransitionTime: "2026-11-23T09:59:50Z"}
+                """)));
     return this;
   }
 

@@ -179,11 +179,9 @@ class VolumesTest {
 
     assertThat(decide(List.of(pvc()), List.of(reserved), List.of(GLUSTER), List.of()))
         .noneMatch(Change.MakeDirectory.class::isInstance)
-        .anyMatch(
-            it ->
-                it instanceof Change.Update update
-                    && Json.text(update.object(), "spec", "claimRef", "uid")
-                        .equals(Json.uid(pvc())));
+        .anyMatch(it ->
+            it instanceof Change.Update update
+                && Json.text(update.object(), "spec", "claimRef", "uid").equals(Json.uid(pvc())));
   }
 
   @Test

@@ -53,9 +53,9 @@ class FilesTest {
     ObjectNode pod =
         Json.parse(
             """
-        {"spec": {"volumes": [{"name": "tls", "projected": {"sources": [
-          {"secret": {"name": "tls"}}, {"secret": {"name": "tls-active", "optional": true}}]}}]}}
-        """);
+            {"spec": {"volumes": [{"name": "tls", "projected": {"sources": [
+              {"secret": {"name": "tls"}}, {"secret": {"name": "tls-active", "optional": true}}]}}]}}
+            """);
     ObjectNode issued = Json.parse("{\"data\": {\"ca.crt\": \"b25l\"}}");
     ObjectNode active = Json.parse("{\"data\": {\"ca.crt\": \"dHdv\"}}");
 
@@ -136,7 +136,8 @@ class FilesTest {
         Json.parse(
             """
             {"spec": {"volumes": [{"name": "keys", "secret":
-              {"secretName": "gone", "optional": true, "items": [{"key": "ca", "path": "ca"}]}}]}}""");
+              {"secretName": "gone", "optional": true, "items": [{"key": "ca", "path": "ca"}]}}]}}\
+            """);
 
     new PodDirectories(directory).update(pod, "gone", (_, _) -> Optional.empty());
 

@@ -43,22 +43,22 @@ class KeyFileTest {
   private ObjectNode pod(String context, String image, String key) {
     return Yaml.parse(
         """
-      metadata: {ownerReferences: [{kind: StatefulSet, name: db, controller: true}]}
-      spec:
-        securityContext: {%s}
-        volumes:
-        - {name: secret, secret: {secretName: db, defaultMode: 256}}
-        - {name: copy, emptyDir: {}}
-        - {name: host, hostPath: {path: %s}}
-        containers:
-        - name: mongo
-          image: %s
-          command: [mongod, --keyFile, %s]
-          volumeMounts:
-          - {name: secret, mountPath: /secret}
-          - {name: copy, mountPath: /copy}
-          - {name: host, mountPath: /host}
-      """
+        metadata: {ownerReferences: [{kind: StatefulSet, name: db, controller: true}]}
+        spec:
+          securityContext: {%s}
+          volumes:
+          - {name: secret, secret: {secretName: db, defaultMode: 256}}
+          - {name: copy, emptyDir: {}}
+          - {name: host, hostPath: {path: %s}}
+          containers:
+          - name: mongo
+            image: %s
+            command: [mongod, --keyFile, %s]
+            volumeMounts:
+            - {name: secret, mountPath: /secret}
+            - {name: copy, mountPath: /copy}
+            - {name: host, mountPath: /host}
+        """
             .formatted(context, directory.resolve("host"), image, key));
   }
 

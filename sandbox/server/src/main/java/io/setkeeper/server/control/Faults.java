@@ -36,10 +36,9 @@ public final class Faults {
         .filter(container -> container.name().equals(set.container()))
         .flatMap(Faults::process)
         .findFirst()
-        .orElseThrow(
-            () ->
-                new CommandException(
-                    "The mongod of %s is not running".formatted(pod), "Wait until it has started"))
+        .orElseThrow(() ->
+            new CommandException(
+                "The mongod of %s is not running".formatted(pod), "Wait until it has started"))
         .destroyForcibly();
     thaw(pod);
   }
@@ -105,10 +104,9 @@ public final class Faults {
     return pods.stream()
         .filter(it -> it.name().equals(pod))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new CommandException(
-                    "The replica set has no member '%s'".formatted(pod),
-                    "It has: " + String.join(", ", pods.stream().map(PodInfo::name).toList())));
+        .orElseThrow(() ->
+            new CommandException(
+                "The replica set has no member '%s'".formatted(pod),
+                "It has: " + String.join(", ", pods.stream().map(PodInfo::name).toList())));
   }
 }

@@ -91,16 +91,12 @@ public final class SandboxPlayground implements WebApi.Playground {
   @Override
   public String act(Query query) {
     Ref ref = query.statefulSet();
-    return sandbox.with(
-        at ->
-            act(
-                at,
-                MongoSet.choose(
-                    at.kube(),
-                    ref.namespace(),
-                    Optional.of(ref.name()),
-                    "Create one: setkeeper up"),
-                query));
+    return sandbox.with(at ->
+        act(
+            at,
+            MongoSet.choose(
+                at.kube(), ref.namespace(), Optional.of(ref.name()), "Create one: setkeeper up"),
+            query));
   }
 
   private String act(Overview at, MongoSet set, Query query) {

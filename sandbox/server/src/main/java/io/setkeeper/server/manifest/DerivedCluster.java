@@ -71,13 +71,10 @@ public record DerivedCluster(SetManifest model) {
     List<Manifest> all = withoutModel();
     cluster
         .parts()
-        .forEach(
-            part ->
-                all.add(
-                    new Manifest(
-                        "the sandbox",
-                        part.set().ref(),
-                        (ObjectNode) part.statefulSet().deepCopy())));
+        .forEach(part ->
+            all.add(
+                new Manifest(
+                    "the sandbox", part.set().ref(), (ObjectNode) part.statefulSet().deepCopy())));
     List<ShardedCluster.Part> staying = cluster.stayingShards();
     ShardedCluster.Part last =
         (staying.isEmpty() ? cluster.parts(ClusterRole.SHARD) : staying).getLast();

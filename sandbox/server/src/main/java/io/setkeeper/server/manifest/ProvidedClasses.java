@@ -46,10 +46,8 @@ public record ProvidedClasses(List<Manifest> manifests) {
 
   private static boolean lacks(List<Manifest> known, Ref ref) {
     return known.stream()
-        .noneMatch(
-            manifest ->
-                manifest.ref().name().equals(ref.name())
-                    && manifest.ref().type().equals(ref.type()));
+        .noneMatch(manifest ->
+            manifest.ref().name().equals(ref.name()) && manifest.ref().type().equals(ref.type()));
   }
 
   private static Stream<? extends JsonNode> pvcs(Manifest file) {
@@ -70,10 +68,9 @@ public record ProvidedClasses(List<Manifest> manifests) {
     return manifests.stream()
         .filter(made -> line.startsWith(made.ref() + " "))
         .findFirst()
-        .map(
-            made ->
-                "StorageClass %s is not in these files: the sandbox provides it; a cluster must have it"
-                    .formatted(made.ref().name()))
+        .map(made ->
+            "StorageClass %s is not in these files: the sandbox provides it; a cluster must have it"
+                .formatted(made.ref().name()))
         .orElse(line);
   }
 }

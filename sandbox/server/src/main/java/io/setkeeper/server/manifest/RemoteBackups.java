@@ -21,11 +21,9 @@ public record RemoteBackups(Path file) {
   /** Whether any of these variables may name a repository on another machine. */
   public static boolean areIn(Map<String, String> variables) {
     return variables.entrySet().stream()
-        .anyMatch(
-            it ->
-                it.getKey().endsWith(RepositoryVariables.ADDRESS + "_FILE")
-                    || (it.getKey().endsWith(RepositoryVariables.ADDRESS)
-                        && isRemote(it.getValue())));
+        .anyMatch(it ->
+            it.getKey().endsWith(RepositoryVariables.ADDRESS + "_FILE")
+                || (it.getKey().endsWith(RepositoryVariables.ADDRESS) && isRemote(it.getValue())));
   }
 
   private static boolean isRemote(String address) {

@@ -93,10 +93,8 @@ final class SandboxChecks {
     return bundle
         .items("StatefulSet")
         .map(Item::tree)
-        .anyMatch(
-            tree ->
-                !tree.findValues("envFrom").isEmpty()
-                    || !tree.findValues("configMapKeyRef").isEmpty());
+        .anyMatch(tree ->
+            !tree.findValues("envFrom").isEmpty() || !tree.findValues("configMapKeyRef").isEmpty());
   }
 
   /** What the entry point of MongoDB's image would do. The sandbox starts mongod without it. */

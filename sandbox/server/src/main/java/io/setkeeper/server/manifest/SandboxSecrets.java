@@ -124,10 +124,9 @@ public final class SandboxSecrets {
   private static List<ObjectNode> missingCas(List<ObjectNode> secrets) {
     List<String> present = secrets.stream().map(Json::name).toList();
     return secrets.stream()
-        .map(
-            it ->
-                Meta.create(
-                    "v1", "Secret", Json.namespace(it), Meta.annotation(it, Annotations.CA_SECRET)))
+        .map(it ->
+            Meta.create(
+                "v1", "Secret", Json.namespace(it), Meta.annotation(it, Annotations.CA_SECRET)))
         .filter(it -> !Json.name(it).isEmpty() && !present.contains(Json.name(it)))
         .distinct()
         .toList();

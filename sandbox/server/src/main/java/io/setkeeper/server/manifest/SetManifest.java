@@ -38,10 +38,9 @@ public record SetManifest(Manifest manifest, List<Manifest> all) {
     return all.stream()
         .filter(manifest -> manifest.ref().type().equals(Kind.STATEFUL_SET))
         .map(manifest -> new SetManifest(manifest, all))
-        .filter(
-            set ->
-                set.template().member().filter(MongodSpec::mayBeMember).isPresent()
-                    || set.is(ClusterRole.ROUTER))
+        .filter(set ->
+            set.template().member().filter(MongodSpec::mayBeMember).isPresent()
+                || set.is(ClusterRole.ROUTER))
         .toList();
   }
 

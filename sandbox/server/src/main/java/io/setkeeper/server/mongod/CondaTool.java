@@ -37,13 +37,12 @@ record CondaTool(Kind kind, Path program) {
   /** The user's programs, at most one of each kind. */
   static List<CondaTool> find(Environment environment) {
     return Arrays.stream(Kind.values())
-        .flatMap(
-            kind ->
-                environment
-                    .onPath(kind.toString())
-                    .or(() -> behindShellFunction(kind, environment))
-                    .map(program -> new CondaTool(kind, program))
-                    .stream())
+        .flatMap(kind ->
+            environment
+                .onPath(kind.toString())
+                .or(() -> behindShellFunction(kind, environment))
+                .map(program -> new CondaTool(kind, program))
+                .stream())
         .toList();
   }
 

@@ -33,12 +33,10 @@ public final class Mongos {
     }
     Path mongos =
         MongodImage.mongosBeside(mongod.binary())
-            .orElseThrow(
-                () ->
-                    new CommandException(
-                        "A sharded cluster needs mongos, and there is none beside "
-                            + mongod.binary(),
-                        remedy(mongod, release, environment)));
+            .orElseThrow(() ->
+                new CommandException(
+                    "A sharded cluster needs mongos, and there is none beside " + mongod.binary(),
+                    remedy(mongod, release, environment)));
     String version = MongodBinary.ask(mongos);
     if (!version.contains("mongos version v" + release + ".")) {
       throw new CommandException(

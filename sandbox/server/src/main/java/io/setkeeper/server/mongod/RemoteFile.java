@@ -78,14 +78,13 @@ record RemoteFile(HttpURLConnection connection, Optional<Tunnel> tunnel) impleme
     connection.setReadTimeout(Math.toIntExact(SILENCE.toMillis()));
     CompletableFuture<Integer> answer = new CompletableFuture<>();
     Thread.ofVirtual()
-        .start(
-            () -> {
-              try {
-                answer.complete(connection.getResponseCode());
-              } catch (IOException | RuntimeException e) {
-                answer.completeExceptionally(e);
-              }
-            });
+        .start(() -> {
+          try {
+            answer.complete(connection.getResponseCode());
+          } catch (IOException | RuntimeException e) {
+            answer.completeExceptionally(e);
+          }
+        });
     try {
       answer.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
       return connection;

@@ -176,17 +176,15 @@ final class CollectionLoader {
 
   /** MongoDB also omits the simple collation, and some options that are false. */
   private void reportIgnoredOptions(BsonDocument wanted, BsonDocument built) {
-    wanted.forEach(
-        (option, value) -> {
-          if (!built.containsKey(option)
-              && !option.equals("collation")
-              && !value.equals(BsonBoolean.FALSE)) {
-            out.accept(
-                "seed: %s.%s: MongoDB ignores the option %s of index %s"
-                    .formatted(
-                        database.getName(), name, option, built.getString("name").getValue()));
-          }
-        });
+    wanted.forEach((option, value) -> {
+      if (!built.containsKey(option)
+          && !option.equals("collation")
+          && !value.equals(BsonBoolean.FALSE)) {
+        out.accept(
+            "seed: %s.%s: MongoDB ignores the option %s of index %s"
+                .formatted(database.getName(), name, option, built.getString("name").getValue()));
+      }
+    });
   }
 
   private void report(String end) {

@@ -60,11 +60,10 @@ record ExportedCollection(Path path, Optional<String> database, String name, Str
             new CollectionMetadata(new BsonDocument()),
             out);
     BsonDocumentCodec codec = new BsonDocumentCodec();
-    read(
-        document -> {
-          document.putIfAbsent("_id", new BsonObjectId());
-          loader.add(new RawBsonDocument(document, codec));
-        });
+    read(document -> {
+      document.putIfAbsent("_id", new BsonObjectId());
+      loader.add(new RawBsonDocument(document, codec));
+    });
     loader.finish();
   }
 

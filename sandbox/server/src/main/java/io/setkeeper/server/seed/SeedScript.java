@@ -47,13 +47,11 @@ record SeedScript(Path path, Path program, boolean mayReadFiles) implements Seed
           path,
           environment
               .onPath("mongosh")
-              .orElseThrow(
-                  () ->
-                      new CommandException(
-                          "The seed script %s needs mongosh, which is not on the PATH"
-                              .formatted(path),
-                          "Install it (npm install --global mongosh), or use mongodump's files,"
-                              + " which need no other tool")),
+              .orElseThrow(() ->
+                  new CommandException(
+                      "The seed script %s needs mongosh, which is not on the PATH".formatted(path),
+                      "Install it (npm install --global mongosh), or use mongodump's files,"
+                          + " which need no other tool")),
           FILE_ACCESS.matcher(text).find());
     }
     if (!text.contains(VARIABLE)) {
@@ -124,10 +122,8 @@ record SeedScript(Path path, Path program, boolean mayReadFiles) implements Seed
       lines
           .lines()
           .filter(line -> !line.isBlank())
-          .forEach(
-              line ->
-                  out.accept(
-                      "  " + line.replaceAll("(mongodb://[^:/@\\s]+):[^@/\\s]+@", "$1:***@")));
+          .forEach(line ->
+              out.accept("  " + line.replaceAll("(mongodb://[^:/@\\s]+):[^@/\\s]+@", "$1:***@")));
       if (process.waitFor() != 0) {
         throw new IOException(
             "%s failed with exit code %d".formatted(program.getFileName(), process.exitValue()));

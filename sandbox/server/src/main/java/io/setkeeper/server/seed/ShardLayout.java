@@ -79,13 +79,12 @@ record ShardLayout(List<Document> databases, List<Sharded> collections) {
       return stored;
     }
     Document key = new Document();
-    stored.forEach(
-        (field, order) ->
-            key.put(
-                field.startsWith("meta")
-                    ? series.getString("metaField") + field.substring("meta".length())
-                    : series.getString("timeField"),
-                order));
+    stored.forEach((field, order) ->
+        key.put(
+            field.startsWith("meta")
+                ? series.getString("metaField") + field.substring("meta".length())
+                : series.getString("timeField"),
+            order));
     return key;
   }
 
@@ -120,12 +119,11 @@ record ShardLayout(List<Document> databases, List<Sharded> collections) {
   private static List<Sharded> sharded(MongoClient client, Object namespaces) {
     return find(client, "collections", new Document("_id", namespaces)).stream()
         .filter(entry -> !entry.getBoolean("unsplittable", false))
-        .map(
-            entry ->
-                new Sharded(
-                    entry,
-                    find(client, "chunks", new Document("uuid", entry.get("uuid"))),
-                    find(client, "tags", new Document("ns", entry.get("_id")))))
+        .map(entry ->
+            new Sharded(
+                entry,
+                find(client, "chunks", new Document("uuid", entry.get("uuid"))),
+                find(client, "tags", new Document("ns", entry.get("_id")))))
         .toList();
   }
 

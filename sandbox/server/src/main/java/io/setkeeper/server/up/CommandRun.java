@@ -46,13 +46,12 @@ public final class CommandRun {
       String uri =
           workflow
               .untilHealthy()
-              .orElseThrow(
-                  () ->
-                      new CommandException(
-                          "There is no connection string, because the files have no replica set"
-                              + " with members, and no complete sharded cluster",
-                          "Name files with a StatefulSet whose mongod has --replSet, and with 1"
-                              + " replica or more"));
+              .orElseThrow(() ->
+                  new CommandException(
+                      "There is no connection string, because the files have no replica set"
+                          + " with members, and no complete sharded cluster",
+                      "Name files with a StatefulSet whose mongod has --replSet, and with 1"
+                          + " replica or more"));
       Map<String, String> variables = new HashMap<>(workflow.objects().setup().variables(uri));
       variables.put(StateDirectory.VARIABLE, server.state().path().toString());
       ChildProcess child = ChildProcess.start(command, variables, this::end);

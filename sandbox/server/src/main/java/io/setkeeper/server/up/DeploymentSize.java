@@ -96,11 +96,10 @@ public record DeploymentSize(
     }
     cluster
         .filter(it -> it.stayingShards().size() > shards.orElse(Integer.MAX_VALUE))
-        .ifPresent(
-            it ->
-                out.accept(
-                    "%s keeps its %d shards. To remove one: setkeeper drain shard NAME"
-                        .formatted(it, it.stayingShards().size())));
+        .ifPresent(it ->
+            out.accept(
+                "%s keeps its %d shards. To remove one: setkeeper drain shard NAME"
+                    .formatted(it, it.stayingShards().size())));
     return cluster.map(it -> derived.resumed(GrowingCluster.of(kube, it), shards.orElse(0)));
   }
 

@@ -42,20 +42,16 @@ public record PortReservation(Optional<Integer> first) {
     // Sandboxes that start together should not choose the same ports.
     int offset = (int) (ProcessHandle.current().pid() % BLOCKS);
     return first
-        .or(
-            () ->
-                IntStream.range(0, BLOCKS)
-                    .mapToObj(it -> FREE_FROM + (offset + it) % BLOCKS * BLOCK)
-                    .filter(
-                        start ->
-                            IntStream.range(start, start + BLOCK)
-                                .allMatch(it -> obstacle(it).isEmpty()))
-                    .findFirst())
-        .orElseThrow(
-            () ->
-                new CommandException(
-                    "No %d consecutive ports from %d on are free".formatted(BLOCK, FREE_FROM),
-                    "Name the first one: --port PORT"));
+        .or(() ->
+            IntStream.range(0, BLOCKS)
+                .mapToObj(it -> FREE_FROM + (offset + it) % BLOCKS * BLOCK)
+                .filter(start ->
+                    IntStream.range(start, start + BLOCK).allMatch(it -> obstacle(it).isEmpty()))
+                .findFirst())
+        .orElseThrow(() ->
+            new CommandException(
+                "No %d consecutive ports from %d on are free".formatted(BLOCK, FREE_FROM),
+                "Name the first one: --port PORT"));
   }
 
   void check() {
@@ -80,11 +76,10 @@ public record PortReservation(Optional<Integer> first) {
         SetManifest.targets(manifests, "--port").stream()
             .filter(it -> it.cluster().isEmpty() || it.is(ClusterRole.ROUTER))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new CommandException(
-                        "--port is for the routers of a sharded cluster, and the files have none",
-                        "Name their file too, or omit --port"));
+            .orElseThrow(() ->
+                new CommandException(
+                    "--port is for the routers of a sharded cluster, and the files have none",
+                    "Name their file too, or omit --port"));
     if (files
         .existing(kube)
         .filter(it -> !Meta.annotation(it, Annotations.MEMBER_NAMES).isEmpty())

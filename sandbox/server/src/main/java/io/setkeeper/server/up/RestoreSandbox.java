@@ -127,14 +127,13 @@ public record RestoreSandbox(
     MongodProgram program =
         mongod
             .map(this::resolve)
-            .or(
-                () ->
-                    Stream.concat(
-                            Stream.of(usual).filter(word -> word.contains("/")),
-                            environment.onPath("mongod").map(Path::toString).stream())
-                        .flatMap(path -> tried(path).stream())
-                        .filter(this::fits)
-                        .findFirst())
+            .or(() ->
+                Stream.concat(
+                        Stream.of(usual).filter(word -> word.contains("/")),
+                        environment.onPath("mongod").map(Path::toString).stream())
+                    .flatMap(path -> tried(path).stream())
+                    .filter(this::fits)
+                    .findFirst())
             .orElseGet(() -> resolve(release.map(MongoVersion::toString).orElse(usual)));
     check(
         program,

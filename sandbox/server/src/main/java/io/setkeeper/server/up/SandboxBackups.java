@@ -149,12 +149,10 @@ public record SandboxBackups(
         String namespace = manifest.ref().namespace();
         kube.find(manifest.ref())
             .flatMap(there -> patch(there, namespace, configMaps(manifests, namespace)))
-            .ifPresent(
-                patch -> {
-                  kube.patch(manifest.ref(), patch);
-                  out.accept(
-                      "%s is backed up into %s".formatted(manifest.ref(), path.orElseThrow()));
-                });
+            .ifPresent(patch -> {
+              kube.patch(manifest.ref(), patch);
+              out.accept("%s is backed up into %s".formatted(manifest.ref(), path.orElseThrow()));
+            });
       }
     }
   }

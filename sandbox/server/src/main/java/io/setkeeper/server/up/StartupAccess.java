@@ -130,11 +130,10 @@ final class StartupAccess {
     String withCredentials = ClientUri.withCredentials(uri, credentials);
     boolean isOwn =
         own.preferred()
-            .filter(
-                it ->
-                    it.user().equals(credentials.user())
-                        && it.password().equals(credentials.password())
-                        && it.authSource().equals(credentials.authSource()))
+            .filter(it ->
+                it.user().equals(credentials.user())
+                    && it.password().equals(credentials.password())
+                    && it.authSource().equals(credentials.authSource()))
             .isPresent();
     if (Poll.of(PAUSE, isOwn ? Collections.min(List.of(timeout, USER_CREATION)) : Duration.ZERO)
         .until(() -> Databases.acceptCredentials(withCredentials))) {

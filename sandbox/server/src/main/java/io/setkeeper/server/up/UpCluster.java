@@ -107,13 +107,12 @@ final class UpCluster implements AutoCloseable {
   private List<String> facts(ClusterStatus now) {
     Stream<String> primaries =
         now.sets().stream()
-            .flatMap(
-                it ->
-                    it
-                        .status()
-                        .primary()
-                        .map(pod -> it.set().setName() + ": " + pod + " is primary")
-                        .stream());
+            .flatMap(it ->
+                it
+                    .status()
+                    .primary()
+                    .map(pod -> it.set().setName() + ": " + pod + " is primary")
+                    .stream());
     return Stream.of(primaries, routers(now), health(now)).flatMap(lines -> lines).toList();
   }
 

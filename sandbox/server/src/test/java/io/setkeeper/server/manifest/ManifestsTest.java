@@ -161,11 +161,11 @@ class ManifestsTest {
   void aPublicServiceBecomesAnOrdinaryOne(String type) {
     Manifest service =
         read("""
-                apiVersion: v1
-                kind: Service
-                metadata: {name: out}
-                spec: {type: %s, externalTrafficPolicy: Local, ports: [{port: 1, nodePort: 30001}]}
-                """
+        apiVersion: v1
+        kind: Service
+        metadata: {name: out}
+        spec: {type: %s, externalTrafficPolicy: Local, ports: [{port: 1, nodePort: 30001}]}
+        """
                 .formatted(type))
             .getFirst();
     assertThat(service.object().path("spec").toString()).isEqualTo("{\"ports\":[{\"port\":1}]}");
@@ -176,12 +176,12 @@ class ManifestsTest {
   void whatOnlyTheServerWritesIsRemoved() {
     Manifest pvc =
         read("""
-                apiVersion: v1
-                kind: PersistentVolumeClaim
-                metadata: {name: data-db-0, uid: 1-2, resourceVersion: "7"}
-                spec: {volumeName: pvc-1-2}
-                status: {phase: Bound}
-                """)
+        apiVersion: v1
+        kind: PersistentVolumeClaim
+        metadata: {name: data-db-0, uid: 1-2, resourceVersion: "7"}
+        spec: {volumeName: pvc-1-2}
+        status: {phase: Bound}
+        """)
             .getFirst();
     assertThat(pvc.object().toString())
         .isEqualTo(

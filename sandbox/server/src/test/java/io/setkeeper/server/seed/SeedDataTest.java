@@ -28,11 +28,10 @@ class SeedDataTest {
     return SeedData.find(List.of(directory.resolve(path)), database, new Environment(Map.of()))
         .files()
         .stream()
-        .map(
-            file ->
-                file instanceof DumpedCollection it
-                    ? "%s.%s %d".formatted(it.database(), it.name(), it.files().size())
-                    : directory.relativize(file.path()).toString())
+        .map(file ->
+            file instanceof DumpedCollection it
+                ? "%s.%s %d".formatted(it.database(), it.name(), it.files().size())
+                : directory.relativize(file.path()).toString())
         .toList();
   }
 

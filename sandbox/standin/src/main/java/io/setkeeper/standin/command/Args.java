@@ -38,12 +38,11 @@ final class Args {
   /** Returns the command without the generic fields. */
   static Document own(Document command) {
     var own = new Document();
-    command.forEach(
-        (key, value) -> {
-          if (!GENERIC.contains(key)) {
-            own.put(key, value);
-          }
-        });
+    command.forEach((key, value) -> {
+      if (!GENERIC.contains(key)) {
+        own.put(key, value);
+      }
+    });
     return own;
   }
 
@@ -55,10 +54,8 @@ final class Args {
   static Optional<RetryKey> retryKey(Document command) {
     return Fields.find(command, "lsid", Document.class)
         .filter(_ -> command.get("txnNumber") instanceof Number)
-        .map(
-            lsid ->
-                new RetryKey(
-                    String.valueOf(lsid.get("id")), Fields.number(command, "txnNumber"), 0));
+        .map(lsid ->
+            new RetryKey(String.valueOf(lsid.get("id")), Fields.number(command, "txnNumber"), 0));
   }
 
   /** Whether a secondary may answer. */

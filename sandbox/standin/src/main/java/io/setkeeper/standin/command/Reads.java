@@ -131,12 +131,11 @@ record Reads(Member member) {
           cursor(
               "local.$cmd.listCollections",
               member.storedConfig().stream()
-                  .map(
-                      _ ->
-                          new Document("name", "system.replset")
-                              .append("type", "collection")
-                              .append("options", new Document())
-                              .append("info", new Document("readOnly", false)))
+                  .map(_ ->
+                      new Document("name", "system.replset")
+                          .append("type", "collection")
+                          .append("options", new Document())
+                          .append("info", new Document("readOnly", false)))
                   .toList());
       default -> throw Unsupported.error("'" + name + "' in the database 'local'");
     };

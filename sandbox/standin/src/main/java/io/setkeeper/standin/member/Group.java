@@ -54,11 +54,10 @@ record Group(UUID id, List<Peer> founders) {
         .append(
             "founders",
             founders.stream()
-                .map(
-                    peer ->
-                        new Document("id", peer.id())
-                            .append("address", peer.address())
-                            .append("priority", peer.priority()))
+                .map(peer ->
+                    new Document("id", peer.id())
+                        .append("address", peer.address())
+                        .append("priority", peer.priority()))
                 .toList());
   }
 
@@ -75,12 +74,11 @@ record Group(UUID id, List<Peer> founders) {
 
   private static List<Peer> founders(Document document) {
     return Fields.documents(document, "founders").stream()
-        .map(
-            peer ->
-                new Peer(
-                    Fields.text(peer, "id"),
-                    Fields.text(peer, "address"),
-                    (int) Fields.number(peer, "priority")))
+        .map(peer ->
+            new Peer(
+                Fields.text(peer, "id"),
+                Fields.text(peer, "address"),
+                (int) Fields.number(peer, "priority")))
         .toList();
   }
 }

@@ -80,12 +80,11 @@ final class Grouping {
 
   private static List<Peer> asking(List<Peer> now, List<Peer> wanted, String leader) {
     return wanted.stream()
-        .map(
-            peer -> {
-              boolean higher = peer.id().equals(leader) || peer.priority() == 0;
-              int other = higher ? peer.priority() + 1 : peer.priority() - 1;
-              return now.contains(peer) ? peer : new Peer(peer.id(), peer.address(), other);
-            })
+        .map(peer -> {
+          boolean higher = peer.id().equals(leader) || peer.priority() == 0;
+          int other = higher ? peer.priority() + 1 : peer.priority() - 1;
+          return now.contains(peer) ? peer : new Peer(peer.id(), peer.address(), other);
+        })
         .toList();
   }
 
@@ -154,14 +153,13 @@ final class Grouping {
    * config now gives it.
    */
   private void placeUnheard(MemberConfig member, Optional<Peer> former) {
-    former.ifPresent(
-        peer -> {
-          if (member.votesNow()) {
-            voters.add(peer(config, member, peer.id()));
-          } else {
-            listeners.add(listener(member, peer.id()));
-          }
-        });
+    former.ifPresent(peer -> {
+      if (member.votesNow()) {
+        voters.add(peer(config, member, peer.id()));
+      } else {
+        listeners.add(listener(member, peer.id()));
+      }
+    });
   }
 
   /**

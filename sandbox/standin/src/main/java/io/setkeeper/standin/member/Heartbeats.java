@@ -49,14 +49,13 @@ final class Heartbeats implements AutoCloseable {
   /** Sends heartbeats to exactly these members from now on. After {@link #close}, to none. */
   synchronized void askFrom(Set<String> wanted) {
     Set<String> hosts = closed ? Set.of() : wanted;
-    beats.forEach(
-        (host, beat) -> {
-          if (!hosts.contains(host)) {
-            beat.ended = true;
-            beat.news.release();
-            beats.remove(host);
-          }
-        });
+    beats.forEach((host, beat) -> {
+      if (!hosts.contains(host)) {
+        beat.ended = true;
+        beat.news.release();
+        beats.remove(host);
+      }
+    });
     for (var host : hosts) {
       if (!beats.containsKey(host)) {
         var beat = new Beat();

@@ -34,9 +34,8 @@ record Initiation(Member member) {
       case ConfigVerdict.Refused(var refusal) -> member.refuse(refusal);
       case ConfigVerdict.Accepted(var config) -> {
         var refused = found(config);
-        yield refused.orElseGet(
-            () ->
-                given.isEmpty() ? Replies.initiatedWithDefault(setup.defaultHost()) : Replies.ok());
+        yield refused.orElseGet(() ->
+            given.isEmpty() ? Replies.initiatedWithDefault(setup.defaultHost()) : Replies.ok());
       }
     };
   }

@@ -67,13 +67,12 @@ final class Leadership {
       var _ = raft.submit(new LogEntry.Config(began, inTerm.toStoredDocument()));
     }
     var _ =
-        first.whenComplete(
-            (_, failure) -> {
-              if (failure == null) {
-                ready = Optional.of(Member.now());
-                changed.run();
-              }
-            });
+        first.whenComplete((_, failure) -> {
+          if (failure == null) {
+            ready = Optional.of(Member.now());
+            changed.run();
+          }
+        });
   }
 
   long term() {
@@ -136,18 +135,17 @@ final class Leadership {
     var _ =
         raft.setMembership(Grouping.asking(is, wanted, raft.self()))
             .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-            .whenComplete(
-                (_, failure) -> {
-                  if (failure == null) {
-                    refusedSince = Optional.empty();
-                  } else {
-                    LOG.info("Cannot change the Raft group: {}", failure.getMessage());
-                    notBefore = Instant.now().plus(PAUSE_AFTER_FAILURE);
-                    stepDownIfStuck(failure);
-                  }
-                  regrouping = false;
-                  changed.run();
-                });
+            .whenComplete((_, failure) -> {
+              if (failure == null) {
+                refusedSince = Optional.empty();
+              } else {
+                LOG.info("Cannot change the Raft group: {}", failure.getMessage());
+                notBefore = Instant.now().plus(PAUSE_AFTER_FAILURE);
+                stepDownIfStuck(failure);
+              }
+              regrouping = false;
+              changed.run();
+            });
   }
 
   /**

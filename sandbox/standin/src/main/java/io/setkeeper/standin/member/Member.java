@@ -295,14 +295,13 @@ public final class Member implements AutoCloseable {
    */
   CompletableFuture<Boolean> force(ReplicaSetConfig config) {
     var done = new CompletableFuture<Boolean>();
-    orders.add(
-        () -> {
-          try {
-            done.complete(participation.beginAgain(config));
-          } catch (IOException | RuntimeException e) {
-            done.completeExceptionally(e);
-          }
-        });
+    orders.add(() -> {
+      try {
+        done.complete(participation.beginAgain(config));
+      } catch (IOException | RuntimeException e) {
+        done.completeExceptionally(e);
+      }
+    });
     wake();
     return done;
   }

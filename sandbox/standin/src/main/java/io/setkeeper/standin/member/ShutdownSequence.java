@@ -52,11 +52,10 @@ public final class ShutdownSequence {
 
   /** How much longer the member refuses hello. Empty while it answers hello. */
   public Optional<Duration> quiescesFor() {
-    return quiescesUntil.map(
-        end -> {
-          var left = Duration.between(Instant.now(), end);
-          return left.isNegative() ? Duration.ZERO : left;
-        });
+    return quiescesUntil.map(end -> {
+      var left = Duration.between(Instant.now(), end);
+      return left.isNegative() ? Duration.ZERO : left;
+    });
   }
 
   /** Whether the member no longer answers. */

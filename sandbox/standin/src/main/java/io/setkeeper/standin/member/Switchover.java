@@ -111,16 +111,15 @@ record Switchover(Member member) {
     return config.members().stream()
         .filter(MemberConfig::electable)
         .filter(candidate -> !member.isOwn(candidate.host()))
-        .filter(
-            candidate ->
-                member
-                    .peers()
-                    .at(candidate.host())
-                    .current()
-                    .filter(report -> report.state() == MemberState.SECONDARY)
-                    .filter(report -> !report.leaving())
-                    .filter(report -> matches.getOrDefault(report.node(), -1L) >= last)
-                    .isPresent())
+        .filter(candidate ->
+            member
+                .peers()
+                .at(candidate.host())
+                .current()
+                .filter(report -> report.state() == MemberState.SECONDARY)
+                .filter(report -> !report.leaving())
+                .filter(report -> matches.getOrDefault(report.node(), -1L) >= last)
+                .isPresent())
         .min(
             Comparator.comparingDouble(MemberConfig::priority)
                 .reversed()

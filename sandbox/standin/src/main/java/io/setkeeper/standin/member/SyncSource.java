@@ -30,12 +30,11 @@ record SyncSource(Member member, Peers peers) {
         .raft()
         .flatMap(RaftNode::leader)
         .flatMap(this::address)
-        .flatMap(
-            address ->
-                config.members().stream()
-                    .map(MemberConfig::host)
-                    .filter(host -> HostPort.raftAddress(host).equals(address))
-                    .findFirst())
+        .flatMap(address ->
+            config.members().stream()
+                .map(MemberConfig::host)
+                .filter(host -> HostPort.raftAddress(host).equals(address))
+                .findFirst())
         .filter(host -> peers.at(host).health() != PeerView.Health.DOWN)
         .filter(host -> !member.isOwn(host) || member.leadership().isPresent());
   }

@@ -100,10 +100,9 @@ final class View {
                 && config.members().stream()
                     .filter(other -> other.id() != self.id())
                     .map(MemberConfig::host)
-                    .noneMatch(
-                        host ->
-                            peers.at(host).health() == PeerView.Health.UNKNOWN
-                                || following.saysPrimary(host)));
+                    .noneMatch(host ->
+                        peers.at(host).health() == PeerView.Health.UNKNOWN
+                            || following.saysPrimary(host)));
     return current ? MemberState.SECONDARY : MemberState.RECOVERING;
   }
 
@@ -167,10 +166,9 @@ final class View {
 
   private static boolean runs(ReplicaSetConfig config, Optional<Report> report) {
     return report
-        .filter(
-            says ->
-                says.version() == config.version().version()
-                    && says.configTerm() == config.version().term())
+        .filter(says ->
+            says.version() == config.version().version()
+                && says.configTerm() == config.version().term())
         .isPresent();
   }
 

@@ -156,11 +156,10 @@ final class RatisInternals {
       // Netty waits with Object.wait, which can pin a virtual thread to its carrier.
       Thread.ofPlatform()
           .daemon()
-          .start(
-              () -> {
-                super.close();
-                end(thread);
-              });
+          .start(() -> {
+            super.close();
+            end(thread);
+          });
     }
 
     private static void end(EventLoopGroup thread) {

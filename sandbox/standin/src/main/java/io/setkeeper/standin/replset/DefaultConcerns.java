@@ -59,11 +59,10 @@ public record DefaultConcerns(Optional<Setting> set) {
 
   /** The document that the log stores. Empty if the command was never run. */
   public Optional<Document> toStoredDocument() {
-    return set.map(
-        setting ->
-            new Document("defaultWriteConcern", setting.writeConcern())
-                .append("updateOpTime", setting.updateOpTime())
-                .append("updateWallClockTime", setting.updateWallClockTime()));
+    return set.map(setting ->
+        new Document("defaultWriteConcern", setting.writeConcern())
+            .append("updateOpTime", setting.updateOpTime())
+            .append("updateWallClockTime", setting.updateWallClockTime()));
   }
 
   /** Reads the document that {@link #toStoredDocument} returned. */
@@ -89,11 +88,10 @@ public record DefaultConcerns(Optional<Setting> set) {
     Document reply =
         new Document("defaultReadConcern", new Document("level", "local"))
             .append("defaultWriteConcern", set.map(Setting::writeConcern).orElse(implicit));
-    set.ifPresent(
-        setting ->
-            reply
-                .append("updateOpTime", setting.updateOpTime())
-                .append("updateWallClockTime", setting.updateWallClockTime()));
+    set.ifPresent(setting ->
+        reply
+            .append("updateOpTime", setting.updateOpTime())
+            .append("updateWallClockTime", setting.updateWallClockTime()));
     return Replies.ok(
         reply
             .append("defaultWriteConcernSource", set.isPresent() ? "global" : "implicit")

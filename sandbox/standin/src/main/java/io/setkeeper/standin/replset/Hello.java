@@ -101,11 +101,10 @@ final class Hello {
         new Document("opTime", applied.toDocument()).append("lastWriteDate", applied.date());
     progress
         .majorityRead()
-        .ifPresent(
-            majority ->
-                lastWrite
-                    .append("majorityOpTime", majority.toDocument())
-                    .append("majorityWriteDate", majority.date()));
+        .ifPresent(majority ->
+            lastWrite
+                .append("majorityOpTime", majority.toDocument())
+                .append("majorityWriteDate", majority.date()));
     return lastWrite;
   }
 }

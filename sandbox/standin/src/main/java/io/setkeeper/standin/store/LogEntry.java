@@ -57,12 +57,11 @@ public sealed interface LogEntry {
         document.append("ids", write.ids());
         write
             .retry()
-            .ifPresent(
-                retry ->
-                    document
-                        .append("lsid", retry.session())
-                        .append("txn", retry.transaction())
-                        .append("part", retry.part()));
+            .ifPresent(retry ->
+                document
+                    .append("lsid", retry.session())
+                    .append("txn", retry.transaction())
+                    .append("part", retry.part()));
       }
       case Config config -> document.append("config", config.config());
       case Defaults defaults -> document.append("defaults", defaults.concerns());
@@ -94,11 +93,8 @@ public sealed interface LogEntry {
 
   private static Optional<RetryKey> retryKey(Document document) {
     return Fields.find(document, "lsid", String.class)
-        .map(
-            session ->
-                new RetryKey(
-                    session,
-                    Fields.number(document, "txn"),
-                    (int) Fields.number(document, "part")));
+        .map(session ->
+            new RetryKey(
+                session, Fields.number(document, "txn"), (int) Fields.number(document, "part")));
   }
 }

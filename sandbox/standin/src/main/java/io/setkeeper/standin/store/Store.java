@@ -139,9 +139,8 @@ public final class Store {
 
   /** The number of user collections, that is, those outside admin, config and local. */
   public int userCollections() {
-    return reading(
-        () ->
-            userDatabases().mapToInt(name -> SnapshotFile.collections(backend, name).size()).sum());
+    return reading(() ->
+        userDatabases().mapToInt(name -> SnapshotFile.collections(backend, name).size()).sum());
   }
 
   /** The databases that have collections, sorted. */
@@ -268,15 +267,13 @@ public final class Store {
      */
     Stream<Document> dump() {
       return sessions.entrySet().stream()
-          .flatMap(
-              session ->
-                  session.getValue().parts().entrySet().stream()
-                      .map(
-                          part ->
-                              new Document("lsid", session.getKey())
-                                  .append("txn", session.getValue().transaction())
-                                  .append("part", part.getKey())
-                                  .append("reply", Bson.decode(part.getValue()))));
+          .flatMap(session ->
+              session.getValue().parts().entrySet().stream()
+                  .map(part ->
+                      new Document("lsid", session.getKey())
+                          .append("txn", session.getValue().transaction())
+                          .append("part", part.getKey())
+                          .append("reply", Bson.decode(part.getValue()))));
     }
 
     void restore(List<Document> dump) {

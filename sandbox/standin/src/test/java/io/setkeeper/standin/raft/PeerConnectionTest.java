@@ -32,11 +32,10 @@ class PeerConnectionTest {
       var reported =
           connection
               .sendAsync(REQUEST)
-              .handle(
-                  (_, failure) -> {
-                    isReporting.countDown();
-                    return failure != null && isOver(mayEnd);
-                  });
+              .handle((_, failure) -> {
+                isReporting.countDown();
+                return failure != null && isOver(mayEnd);
+              });
       peer.accept().close();
       isReporting.await(); // the connection's thread now holds the lock that closing needs
 

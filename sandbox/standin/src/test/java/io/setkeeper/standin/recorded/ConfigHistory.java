@@ -192,11 +192,10 @@ final class ConfigHistory {
     int highest = Math.max(given, newest().version().version());
     return steps.stream()
         .filter(later -> later.number() > step.number() && later.succeeded())
-        .flatMap(
-            later ->
-                later.answer().get("setVersion") instanceof Integer version
-                    ? Stream.of(version)
-                    : config(later).map(ConfigHistory::version).stream())
+        .flatMap(later ->
+            later.answer().get("setVersion") instanceof Integer version
+                ? Stream.of(version)
+                : config(later).map(ConfigHistory::version).stream())
         .findFirst()
         .map(version -> version - highest)
         .orElse(10_000);

@@ -27,9 +27,8 @@ record Excuse(String scenario, String steps, String path, String reason, AtomicB
 
   private static List<Excuse> read(String resource) {
     return Table.read(resource, 4).stream()
-        .map(
-            line ->
-                new Excuse(line.get(0), line.get(1), line.get(2), line.get(3), new AtomicBoolean()))
+        .map(line ->
+            new Excuse(line.get(0), line.get(1), line.get(2), line.get(3), new AtomicBoolean()))
         .toList();
   }
 

@@ -119,11 +119,10 @@ final class Replay implements AutoCloseable {
         .dontCatchUncaughtExceptions()
         .pollInterval(POLL)
         .atMost(TIMEOUT)
-        .until(
-            () -> {
-              later.set(ask(question, command));
-              return !isElectedJustNow(later.get());
-            });
+        .until(() -> {
+          later.set(ask(question, command));
+          return !isElectedJustNow(later.get());
+        });
     return later.get();
   }
 
@@ -149,15 +148,14 @@ final class Replay implements AutoCloseable {
           .pollDelay(Duration.ZERO)
           .pollInterval(POLL)
           .atMost(TIMEOUT)
-          .until(
-              () -> {
-                Document reply = ask(question, command);
-                states.see(reply);
-                nudge(question, reply);
-                last.set(compare(question, reply));
-                learn(question, reply);
-                return last.get().isEmpty();
-              });
+          .until(() -> {
+            Document reply = ask(question, command);
+            states.see(reply);
+            nudge(question, reply);
+            last.set(compare(question, reply));
+            learn(question, reply);
+            return last.get().isEmpty();
+          });
     } catch (ConditionTimeoutException _) {
       return last.get();
     }
@@ -184,9 +182,8 @@ final class Replay implements AutoCloseable {
   private double priority(int memberId) {
     return recording.steps().stream()
         .filter(step -> step.name().equals("replSetInitiate") && step.succeeded())
-        .flatMap(
-            step ->
-                Get.documents(Get.document(step.command(), "replSetInitiate"), "members").stream())
+        .flatMap(step ->
+            Get.documents(Get.document(step.command(), "replSetInitiate"), "members").stream())
         .filter(member -> Get.integer(member, "_id") == memberId)
         .<Double>map(
             member -> member.get("priority") instanceof Number given ? given.doubleValue() : 1.0)
@@ -249,14 +246,13 @@ final class Replay implements AutoCloseable {
 
   private List<Difference> unexcused(Question question, List<Difference> differences) {
     return differences.stream()
-        .filter(
-            difference ->
-                excuses.stream()
-                    .filter(excuse -> excuse.isFor(recording.scenario(), question.step()))
-                    .filter(excuse -> excuse.covers(difference))
-                    .peek(excuse -> excuse.used().set(true))
-                    .findAny()
-                    .isEmpty())
+        .filter(difference ->
+            excuses.stream()
+                .filter(excuse -> excuse.isFor(recording.scenario(), question.step()))
+                .filter(excuse -> excuse.covers(difference))
+                .peek(excuse -> excuse.used().set(true))
+                .findAny()
+                .isEmpty())
         .toList();
   }
 

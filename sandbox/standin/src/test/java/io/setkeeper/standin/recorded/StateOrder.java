@@ -19,12 +19,9 @@ final class StateOrder {
   static List<Difference> differences(List<List<String>> recorded, List<List<String>> seen) {
     return IntStream.range(0, Math.min(recorded.size(), seen.size()))
         .filter(member -> !agree(recorded.get(member), seen.get(member)))
-        .mapToObj(
-            member ->
-                new Difference(
-                    "states." + member,
-                    recorded.get(member).toString(),
-                    seen.get(member).toString()))
+        .mapToObj(member ->
+            new Difference(
+                "states." + member, recorded.get(member).toString(), seen.get(member).toString()))
         .toList();
   }
 

@@ -53,12 +53,11 @@ final class Translation {
       return config;
     }
     Document settings = new Document();
-    TIMES.forEach(
-        (name, values) -> {
-          if (!patient || name.startsWith("heartbeat")) {
-            settings.append(name, values[1]);
-          }
-        });
+    TIMES.forEach((name, values) -> {
+      if (!patient || name.startsWith("heartbeat")) {
+        settings.append(name, values[1]);
+      }
+    });
     return new Document(config).append("settings", settings);
   }
 
@@ -68,11 +67,10 @@ final class Translation {
     own.put("version", Get.integer(config, "version") + versionsAhead);
     Optional.ofNullable(config.get("settings"))
         .map(settings -> new Document((Document) settings))
-        .ifPresent(
-            settings -> {
-              settings.put("replicaSetId", replicaSetId);
-              own.put("settings", settings);
-            });
+        .ifPresent(settings -> {
+          settings.put("replicaSetId", replicaSetId);
+          own.put("settings", settings);
+        });
     return own;
   }
 

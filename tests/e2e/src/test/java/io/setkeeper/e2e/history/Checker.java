@@ -79,13 +79,12 @@ public final class Checker {
     return history
         .stalls()
         .filter(it -> it.length().compareTo(Promises.LONGEST_STALL) > 0)
-        .map(
-            it ->
-                new Anomaly(
-                    Kind.WRITES_STOPPED,
-                    it.next().number(),
-                    "%d ms without an excuse, in the stall after %s"
-                        .formatted(it.length().toMillis(), Instant.ofEpochMilli(it.start()))))
+        .map(it ->
+            new Anomaly(
+                Kind.WRITES_STOPPED,
+                it.next().number(),
+                "%d ms without an excuse, in the stall after %s"
+                    .formatted(it.length().toMillis(), Instant.ofEpochMilli(it.start()))))
         .toList();
   }
 

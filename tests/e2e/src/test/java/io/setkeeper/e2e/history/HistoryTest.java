@@ -66,11 +66,10 @@ class HistoryTest {
   @Test
   void everyEventIsOneLineThatCanBeReadAgain() {
     assertThat(run())
-        .allSatisfy(
-            event -> {
-              assertThat(event.json()).hasLineCount(1);
-              assertThat(Event.parse(event.json())).isEqualTo(event);
-            });
+        .allSatisfy(event -> {
+          assertThat(event.json()).hasLineCount(1);
+          assertThat(Event.parse(event.json())).isEqualTo(event);
+        });
   }
 
   private static List<String> gapsWithout(Predicate<Event> unwanted) {

@@ -26,10 +26,9 @@ final class Load implements AutoCloseable {
    */
   Load(int threadCount, Duration pause, IntConsumer request) {
     threads =
-        Stream.generate(
-                () ->
-                    CompletableFuture.runAsync(
-                        () -> repeat(request, pause), Thread.ofPlatform()::start))
+        Stream.generate(() ->
+                CompletableFuture.runAsync(
+                    () -> repeat(request, pause), Thread.ofPlatform()::start))
             .limit(threadCount)
             .toList();
   }
@@ -53,10 +52,9 @@ final class Load implements AutoCloseable {
   void awaitRequests() {
     await()
         .atMost(TestSet.TIMEOUT)
-        .until(
-            () ->
-                requests.get() >= FEWEST_REQUESTS + threads.size()
-                    || threads.stream().anyMatch(CompletableFuture::isDone));
+        .until(() ->
+            requests.get() >= FEWEST_REQUESTS + threads.size()
+                || threads.stream().anyMatch(CompletableFuture::isDone));
   }
 
   @Override

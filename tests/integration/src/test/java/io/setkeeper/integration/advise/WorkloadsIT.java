@@ -164,19 +164,18 @@ class WorkloadsIT {
   @Order(QUERY)
   void anAggregationOnASecondaryNeedsAnIndexForEqualitySortAndRange() {
     JsonNode advice =
-        adviceDuringReads(
-            n ->
-                orders
-                    .withReadPreference(ReadPreference.secondary())
-                    .aggregate(
-                        List.of(
-                            match(
-                                and(
-                                    gte("total", Shop.SECRET_AMOUNT + 500),
-                                    eq("store", text("store", n % 997)))),
-                            sort(descending("shipped")),
-                            limit(10),
-                            group("$customer", total()))));
+        adviceDuringReads(n ->
+            orders
+                .withReadPreference(ReadPreference.secondary())
+                .aggregate(
+                    List.of(
+                        match(
+                            and(
+                                gte("total", Shop.SECRET_AMOUNT + 500),
+                                eq("store", text("store", n % 997)))),
+                        sort(descending("shipped")),
+                        limit(10),
+                        group("$customer", total()))));
 
     assertIndex(advice, "shop.orders", "store", "shipped", "total");
   }
@@ -185,12 +184,11 @@ class WorkloadsIT {
   @Order(QUERY)
   void aLookupNeedsAnIndexOnTheOtherCollection() {
     JsonNode advice =
-        adviceDuringReads(
-            n ->
-                orders.aggregate(
-                    List.of(
-                        match(eq("email", text("email", n))),
-                        lookup("lines", "_id", "order", "lines"))));
+        adviceDuringReads(n ->
+            orders.aggregate(
+                List.of(
+                    match(eq("email", text("email", n))),
+                    lookup("lines", "_id", "order", "lines"))));
 
     assertIndex(advice, "shop.lines", "order");
   }
@@ -199,11 +197,10 @@ class WorkloadsIT {
   @Order(QUERY)
   void anOrNeedsAnIndexForItsOneBranchWithoutOne() {
     JsonNode advice =
-        adviceDuringReads(
-            n ->
-                orders
-                    .find(or(eq("email", text("email", n)), eq("coupon", text("coupon", n))))
-                    .comment(text("comment", n)));
+        adviceDuringReads(n ->
+            orders
+                .find(or(eq("email", text("email", n)), eq("coupon", text("coupon", n))))
+                .comment(text("comment", n)));
 
     assertIndex(advice, "shop.orders", "coupon");
   }
@@ -242,9 +239,8 @@ class WorkloadsIT {
   @Order(QUERY)
   void aQueryThatUsesAnIndexOnlyForItsOrderNeedsABetterOne() {
     JsonNode advice =
-        adviceDuringReads(
-            _ ->
-                orders.find(eq("paid", Shop.SECRET_AMOUNT + 999)).sort(descending("due")).limit(5));
+        adviceDuringReads(_ ->
+            orders.find(eq("paid", Shop.SECRET_AMOUNT + 999)).sort(descending("due")).limit(5));
 
     assertIndex(advice, "shop.orders", "paid", "due");
   }
@@ -253,12 +249,11 @@ class WorkloadsIT {
   @Order(QUERY)
   void noIndexHelpsASearchInsideTextsOrAComparisonOfTwoFields() {
     JsonNode advice =
-        adviceDuringReads(
-            n ->
-                orders.find(
-                    or(
-                        regex("note", text("complaint", n), "i"),
-                        expr(new Document("$gt", List.of("$paid", "$total"))))));
+        adviceDuringReads(n ->
+            orders.find(
+                or(
+                    regex("note", text("complaint", n), "i"),
+                    expr(new Document("$gt", List.of("$paid", "$total"))))));
 
     assertFirst(advice, "index-cannot-help");
   }
@@ -380,13 +375,12 @@ class WorkloadsIT {
     }
     assertThat(profiled)
         .isNotEmpty()
-        .allSatisfy(
-            operation -> {
-              assertThat(operation.get("command", Document.class))
-                  .doesNotContainKeys("find", "distinct", "explain");
-              assertThat(operation.get("docsExamined", 0)).as("%s", operation).isZero();
-              assertThat(operation.get("keysExamined", 0)).as("%s", operation).isZero();
-            });
+        .allSatisfy(operation -> {
+          assertThat(operation.get("command", Document.class))
+              .doesNotContainKeys("find", "distinct", "explain");
+          assertThat(operation.get("docsExamined", 0)).as("%s", operation).isZero();
+          assertThat(operation.get("keysExamined", 0)).as("%s", operation).isZero();
+        });
   }
 
   private static JsonNode adviceDuringReads(IntFunction<MongoIterable<Document>> query) {

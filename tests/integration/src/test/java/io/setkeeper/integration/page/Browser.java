@@ -96,11 +96,10 @@ final class Browser implements AutoCloseable {
   }
 
   void awaitText(String selector, String text) {
-    until(
-        () ->
-            assertThat(texts(selector))
-                .as("'%s' in %s", text, selector)
-                .anyMatch(it -> it.contains(text)));
+    until(() ->
+        assertThat(texts(selector))
+            .as("'%s' in %s", text, selector)
+            .anyMatch(it -> it.contains(text)));
   }
 
   /** Clicks the button with this name as soon as it can be used. */

@@ -59,14 +59,13 @@ class ClusterStatusIT {
     thePageFollowsTheLossOfAShard();
     await()
         .atMost(Duration.ofMinutes(1))
-        .untilAsserted(
-            () ->
-                assertThat(coordinatorsMetrics())
-                    .contains(
-                        "state=\"missing\"} 1",
-                        "setkeeper_disk_used_bytes",
-                        "setkeeper_oplog_full 0.0",
-                        "setkeeper_cache_size_bytes"));
+        .untilAsserted(() ->
+            assertThat(coordinatorsMetrics())
+                .contains(
+                    "state=\"missing\"} 1",
+                    "setkeeper_disk_used_bytes",
+                    "setkeeper_oplog_full 0.0",
+                    "setkeeper_cache_size_bytes"));
 
     assertThat(outside.run("status").out()).containsPattern("shop-shard-1 +missing +- ");
 

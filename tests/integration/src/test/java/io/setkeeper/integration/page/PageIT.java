@@ -87,14 +87,13 @@ class PageIT {
     browser.awaitText(".notice", "is lost");
     browser.until(() -> set.cli().ok("status"));
     try (MongoClient client = set.connect()) {
-      browser.until(
-          () ->
-              assertThat(
-                      client
-                          .getDatabase("admin")
-                          .runCommand(new Document("replSetGetConfig", 1))
-                          .toJson())
-                  .contains("\"electionTimeoutMillis\": 10000"));
+      browser.until(() ->
+          assertThat(
+                  client
+                      .getDatabase("admin")
+                      .runCommand(new Document("replSetGetConfig", 1))
+                      .toJson())
+              .contains("\"electionTimeoutMillis\": 10000"));
     }
   }
 

@@ -262,11 +262,10 @@ class PageStatesIT {
   private static ObjectNode playground() {
     List<LatencyWriter.Write> writes =
         IntStream.range(0, 400)
-            .mapToObj(
-                i ->
-                    new LatencyWriter.Write(
-                        MadeUpSet.NOW.minusMillis(42_400 - 100L * i),
-                        Duration.ofMillis(6 + i * i % 13 / 4)))
+            .mapToObj(i ->
+                new LatencyWriter.Write(
+                    MadeUpSet.NOW.minusMillis(42_400 - 100L * i),
+                    Duration.ofMillis(6 + i * i % 13 / 4)))
             .toList();
     return SandboxPlayground.json(
         MadeUpSet.NOW,

@@ -75,10 +75,9 @@ class SiteIT {
 
     browser.until(() -> browser.find(".md-search__input").click());
     browser.find(".md-search__input").sendKeys("restore");
-    browser.until(
-        () ->
-            assertThat(browser.find(".md-search-result__link").getDomProperty("href"))
-                .endsWith("/backup/restore.html?h=restore"));
+    browser.until(() ->
+        assertThat(browser.find(".md-search-result__link").getDomProperty("href"))
+            .endsWith("/backup/restore.html?h=restore"));
     browser.shoot("site-search-" + width, ".md-search__scrollwrap");
     browser.until(() -> browser.find(".md-search-result__link").click());
 

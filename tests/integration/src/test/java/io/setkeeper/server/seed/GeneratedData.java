@@ -192,10 +192,9 @@ final class GeneratedData {
   /** Documents in JSON. The first has every type, and the others nest them. */
   static List<String> documents(Any any) {
     return IntStream.range(0, 5)
-        .mapToObj(
-            id ->
-                "{'_id': %d, %s}"
-                    .formatted(id, fields(id == 0 ? VALUES : any.list(1, 4, it -> value(it, 2)))))
+        .mapToObj(id ->
+            "{'_id': %d, %s}"
+                .formatted(id, fields(id == 0 ? VALUES : any.list(1, 4, it -> value(it, 2)))))
         .map(it -> it.replace('\'', '"'))
         .toList();
   }

@@ -294,12 +294,11 @@ public final class InvariantChecker implements Observer, SidecarObserver {
     writes.acknowledged(entry);
     newestPrimary
         .filter(p -> p.alive() && p.writable() && !p.volume().oplog().holds(entry))
-        .ifPresent(
-            p ->
-                found(
-                    "acknowledged-writes",
-                    "%s acknowledges %s, which the primary %s does not have"
-                        .formatted(primary.place(), entry, p.place())));
+        .ifPresent(p ->
+            found(
+                "acknowledged-writes",
+                "%s acknowledges %s, which the primary %s does not have"
+                    .formatted(primary.place(), entry, p.place())));
   }
 
   @Override
@@ -370,12 +369,11 @@ public final class InvariantChecker implements Observer, SidecarObserver {
         .flatMap(member -> mongods.resolve(member.host()).flatMap(mongods::at).stream())
         .filter(mongod -> !mongod.release().equals(to))
         .findFirst()
-        .map(
-            mongod ->
-                new Violation(
-                    "features-of-every-member",
-                    "%s runs %s, and the feature compatibility version %s is set"
-                        .formatted(mongod.place(), mongod.release(), to)));
+        .map(mongod ->
+            new Violation(
+                "features-of-every-member",
+                "%s runs %s, and the feature compatibility version %s is set"
+                    .formatted(mongod.place(), mongod.release(), to)));
   }
 
   private static boolean isFence(Action action) {

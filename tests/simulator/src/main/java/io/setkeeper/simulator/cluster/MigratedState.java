@@ -48,13 +48,12 @@ record MigratedState(SourceSet source, StatefulSetView.Known wanted, Mongod.InSe
   /** An arbiter comes back with another {@code _id}. */
   private Optional<String> originalSource() {
     return source.members().stream()
-        .filter(
-            original ->
-                primary
-                    .config()
-                    .member(original.host())
-                    .filter(it -> original.arbiterOnly() ? it.arbiterOnly() : it.equals(original))
-                    .isEmpty())
+        .filter(original ->
+            primary
+                .config()
+                .member(original.host())
+                .filter(it -> original.arbiterOnly() ? it.arbiterOnly() : it.equals(original))
+                .isEmpty())
         .findFirst()
         .map(it -> it.host() + " is not the member that it was");
   }
@@ -63,23 +62,20 @@ record MigratedState(SourceSet source, StatefulSetView.Known wanted, Mongod.InSe
     List<Member> pods = primary.config().without(source::includes).members();
     Optional<String> active =
         pods.stream()
-            .filter(
-                it ->
-                    it.voting()
-                        || phase == Join.Phase.LEAVE
-                        || (phase == Join.Phase.FOLLOW && !it.hidden())
-                        || wanted.ordinalOf(it.host()).stream().noneMatch(wanted::wants))
+            .filter(it ->
+                it.voting()
+                    || phase == Join.Phase.LEAVE
+                    || (phase == Join.Phase.FOLLOW && !it.hidden())
+                    || wanted.ordinalOf(it.host()).stream().noneMatch(wanted::wants))
             .findFirst()
             .map(it -> "%s is not what %s leads to".formatted(it.host(), phase));
-    return active.or(
-        () ->
-            wanted
-                .dataOrdinals()
-                .mapToObj(Names::host)
-                .filter(
-                    host -> phase != Join.Phase.LEAVE && primary.config().member(host).isEmpty())
-                .findFirst()
-                .map(host -> host + " is not a member"));
+    return active.or(() ->
+        wanted
+            .dataOrdinals()
+            .mapToObj(Names::host)
+            .filter(host -> phase != Join.Phase.LEAVE && primary.config().member(host).isEmpty())
+            .findFirst()
+            .map(host -> host + " is not a member"));
   }
 
   private Optional<String> health() {

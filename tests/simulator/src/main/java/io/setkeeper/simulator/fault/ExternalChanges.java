@@ -111,16 +111,13 @@ public final class ExternalChanges implements SidecarObserver {
         set.annotations().external().orElseThrow().patterns(Set.of());
     return cluster.primary().flatMap(SimulatedMongod::config).stream()
         .flatMap(it -> it.members().stream())
-        .allMatch(
-            member ->
-                member.horizons().keySet().equals(patterns.keySet())
-                    && patterns.entrySet().stream()
-                        .allMatch(
-                            it ->
-                                it.getValue()
-                                    .address(set.ordinalOf(member.host()).orElse(0))
-                                    .equals(
-                                        Optional.ofNullable(member.horizons().get(it.getKey())))));
+        .allMatch(member ->
+            member.horizons().keySet().equals(patterns.keySet())
+                && patterns.entrySet().stream()
+                    .allMatch(it ->
+                        it.getValue()
+                            .address(set.ordinalOf(member.host()).orElse(0))
+                            .equals(Optional.ofNullable(member.horizons().get(it.getKey())))));
   }
 
   @Override

@@ -146,10 +146,9 @@ final class Operator implements SidecarObserver {
     return cluster
         .nodes()
         .volume(ordinal)
-        .filter(
-            volume ->
-                cluster.nodes().pods().stream()
-                    .allMatch(p -> volume.oplog().at().compareTo(p.volume().oplog().at()) > 0))
+        .filter(volume ->
+            cluster.nodes().pods().stream()
+                .allMatch(p -> volume.oplog().at().compareTo(p.volume().oplog().at()) > 0))
         .isPresent();
   }
 

@@ -70,14 +70,13 @@ record OperatorRemedies(SimulatedCluster cluster) {
 
   private void annotateNoArbiter() {
     Map<Integer, MemberSpec> annotations = cluster.statefulSet().annotations().members();
-    annotations.forEach(
-        (ordinal, spec) -> {
-          if (spec.arbiter()) {
-            cluster.annotate(
-                "arbiter annotation removed: " + ordinal,
-                StatefulSetEdits.member(ordinal, MemberSpec.NONE));
-          }
-        });
+    annotations.forEach((ordinal, spec) -> {
+      if (spec.arbiter()) {
+        cluster.annotate(
+            "arbiter annotation removed: " + ordinal,
+            StatefulSetEdits.member(ordinal, MemberSpec.NONE));
+      }
+    });
   }
 
   private void requestRemoval(HostPort host) {

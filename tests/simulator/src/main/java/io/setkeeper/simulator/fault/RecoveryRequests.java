@@ -44,11 +44,9 @@ record RecoveryRequests(SimulatedCluster cluster, IntPredicate lostForGood) {
     }
     survivor
         .flatMap(pod -> order(pod, reasons))
-        .ifPresent(
-            order ->
-                cluster.annotate(
-                    "recovery ordered: " + order,
-                    StatefulSetEdits.recoverFrom(Optional.of(order))));
+        .ifPresent(order ->
+            cluster.annotate(
+                "recovery ordered: " + order, StatefulSetEdits.recoverFrom(Optional.of(order))));
   }
 
   private boolean isScaledDown(PodRun pod) {
@@ -79,11 +77,10 @@ record RecoveryRequests(SimulatedCluster cluster, IntPredicate lostForGood) {
 
   private Optional<RecoveryRequest> order(PodRun survivor, Map<String, String> reasons) {
     return printed(survivor.name(), reasons)
-        .or(
-            () ->
-                cluster.nodes().pods().stream()
-                    .flatMap(pod -> printed(pod.name(), reasons).stream())
-                    .findFirst())
+        .or(() ->
+            cluster.nodes().pods().stream()
+                .flatMap(pod -> printed(pod.name(), reasons).stream())
+                .findFirst())
         .map(RecoveryRequest::givenUp)
         .map(all -> all.stream().filter(name -> !name.equals(survivor.name())).toList())
         .filter(all -> !all.isEmpty() && all.stream().allMatch(name -> isLost(name, survivor)))

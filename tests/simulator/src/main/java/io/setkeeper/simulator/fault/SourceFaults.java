@@ -114,11 +114,10 @@ public final class SourceFaults implements SidecarObserver, Observer {
         .mongods()
         .at(place)
         .filter(SimulatedMongod::frozen)
-        .ifPresent(
-            mongod -> {
-              cluster.traceFault(place + " continues");
-              mongod.thaw();
-            });
+        .ifPresent(mongod -> {
+          cluster.traceFault(place + " continues");
+          mongod.thaw();
+        });
     source.start(place);
     if (cluster.mongods().at(place).filter(SimulatedMongod::isTerminating).isPresent()) {
       cluster.after(1_000, () -> repair(place));

@@ -120,11 +120,10 @@ final class StallInvariants implements SidecarObserver, Observer {
         what + "the API server is down");
     require(
         snapshot.mongods().values().stream()
-            .anyMatch(
-                it ->
-                    it instanceof Mongod.InSet in
-                        && !it.equals(snapshot.ownMongod())
-                        && hasWorkingMajority(snapshot, in.config(), readStart)),
+            .anyMatch(it ->
+                it instanceof Mongod.InSet in
+                    && !it.equals(snapshot.ownMongod())
+                    && hasWorkingMajority(snapshot, in.config(), readStart)),
         "working-majority-remains",
         what + "no majority works without it");
     require(!isStallShared, "shared-stalls-are-reported", what + "all disks have stalled together");
@@ -137,11 +136,10 @@ final class StallInvariants implements SidecarObserver, Observer {
             .map(Pod::name)
             .filter(pod -> !pod.equals(snapshot.self()))
             .filter(pod -> cluster.mongods().disk(pod).was(Disk.Period::works, since))
-            .filter(
-                pod ->
-                    snapshot.mongod(pod) instanceof Mongod.InSet in
-                        && in.state().readable()
-                        && config.member(in.selfId()).filter(Member::voting).isPresent())
+            .filter(pod ->
+                snapshot.mongod(pod) instanceof Mongod.InSet in
+                    && in.state().readable()
+                    && config.member(in.selfId()).filter(Member::voting).isPresent())
             .count();
     long arbiters = config.voters().stream().filter(Member::arbiterOnly).count();
     return working > 0 && working + arbiters >= config.majority();
@@ -162,10 +160,9 @@ final class StallInvariants implements SidecarObserver, Observer {
             && cluster.api().wantedSince(now - REACT).stream().allMatch(this::allowsActions)
             && shownSince(from, now - REACT)
                 .filter(it -> !it.terminating() && it.condition().isEmpty())
-                .filter(
-                    it ->
-                        cluster.api().wantedSince(now - REACT).stream()
-                            .allMatch(set -> staysElectable(set, it)))
+                .filter(it ->
+                    cluster.api().wantedSince(now - REACT).stream()
+                        .allMatch(set -> staysElectable(set, it)))
                 .isPresent();
     require(
         !isOnProbation,

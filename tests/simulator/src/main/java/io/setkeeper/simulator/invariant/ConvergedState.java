@@ -36,12 +36,10 @@ public final class ConvergedState {
     return members(wanted, primary, hostOf)
         .or(() -> states(primary))
         .or(() -> votes(wanted, primary))
-        .or(
-            () ->
-                primary.committed()
-                    ? Optional.empty()
-                    : Optional.of(
-                        "config %s is not committed".formatted(primary.config().version())));
+        .or(() ->
+            primary.committed()
+                ? Optional.empty()
+                : Optional.of("config %s is not committed".formatted(primary.config().version())));
   }
 
   private static Optional<String> members(

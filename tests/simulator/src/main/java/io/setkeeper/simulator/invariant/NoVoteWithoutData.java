@@ -50,10 +50,8 @@ public final class NoVoteWithoutData {
             .filter(m -> to.member(m.id()).filter(Member::voting).isPresent())
             .filter(m -> HealthyMajority.asked(without(from, m), seenBy).isEmpty())
             .findFirst()
-            .map(
-                m ->
-                    new Violation(
-                        NAME, m.host() + " is empty and keeps its vote in the next config"));
+            .map(m ->
+                new Violation(NAME, m.host() + " is empty and keeps its vote in the next config"));
   }
 
   private static Set<Integer> voterIds(ReplicaSetConfig config) {

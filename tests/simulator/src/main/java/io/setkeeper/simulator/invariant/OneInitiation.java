@@ -32,9 +32,7 @@ public final class OneInitiation {
           new Violation(
               NAME, "%s is initiated while other volumes hold %s".formatted(who, heldElsewhere)));
     }
-    return recorded.map(
-        set ->
-            new Violation(
-                NAME, "%s is initiated though the record names set %s".formatted(who, set)));
+    return recorded.map(set ->
+        new Violation(NAME, "%s is initiated though the record names set %s".formatted(who, set)));
   }
 }

@@ -79,12 +79,11 @@ public final class OverlappingMajorities {
    */
   public Optional<Violation> deletesVolumeOf(String holder) {
     return givingVoteTo(holder)
-        .map(
-            config ->
-                new Violation(
-                    "voters-keep-their-volumes",
-                    "the volume of %s is deleted, which votes in config %s"
-                        .formatted(holder, config.version())));
+        .map(config ->
+            new Violation(
+                "voters-keep-their-volumes",
+                "the volume of %s is deleted, which votes in config %s"
+                    .formatted(holder, config.version())));
   }
 
   /** Returns an active config in which the holder votes. */
@@ -154,11 +153,10 @@ public final class OverlappingMajorities {
     Set<String> voters = voters(config);
     long following =
         voters.stream()
-            .filter(
-                voter ->
-                    heldBy(voter)
-                        .filter(has -> !has.version().isNewerThan(config.version()))
-                        .isPresent())
+            .filter(voter ->
+                heldBy(voter)
+                    .filter(has -> !has.version().isNewerThan(config.version()))
+                    .isPresent())
             .count();
     return following >= ReplicaSetConfig.majorityOf(voters.size());
   }

@@ -27,8 +27,7 @@ public final class RemovedOnRequest {
     return from.members().stream()
         .filter(member -> to.member(member.id()).isEmpty() && !mayGo.test(member))
         .findFirst()
-        .map(
-            member ->
-                new Violation(NAME, member.host() + " is removed, but nobody asked for that"));
+        .map(member ->
+            new Violation(NAME, member.host() + " is removed, but nobody asked for that"));
   }
 }

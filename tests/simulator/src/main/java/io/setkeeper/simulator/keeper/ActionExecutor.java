@@ -69,10 +69,8 @@ record ActionExecutor(
       case Action.ChangeUser(var change) ->
           command(
               (m, answer) ->
-                  m.read(
-                      () ->
-                          answer.accept(
-                              context.users().perform(m, context.reachesApi(self), change))),
+                  m.read(() ->
+                      answer.accept(context.users().perform(m, context.reachesApi(self), change))),
               then);
       case Action.StepUp stepUp -> command(SimulatedMongod::stepUp, then);
       case Action.StepDown stepDown -> stepDown(snapshot, then);

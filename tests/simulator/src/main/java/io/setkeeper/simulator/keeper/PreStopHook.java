@@ -48,10 +48,8 @@ final class PreStopHook {
     boolean open = first.answer(seen, now, PreStopCheck::answer) instanceof PreStopCheck.Open;
     if (open && now.isBefore(first.end())) {
       seen.map(it -> it.step().snapshot())
-          .filter(
-              it ->
-                  it.record() instanceof PersistedState.Initiated r
-                      && r.departures().contains(self))
+          .filter(it ->
+              it.record() instanceof PersistedState.Initiated r && r.departures().contains(self))
           .ifPresent(it -> context.observers().forEach(o -> o.allowsShutdown(it)));
     }
     return open;

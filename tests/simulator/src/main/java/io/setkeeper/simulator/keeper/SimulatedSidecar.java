@@ -220,14 +220,13 @@ public final class SimulatedSidecar implements Sidecar {
     if ((action instanceof Action.Reconfig || action instanceof Action.RestartMongod)
         && cache.mustReadStatefulSet(decidedOn)
         && !context.mutation().trustsOldViews()) {
-      reader.readStatefulSetAgain(
-          now ->
-              cache
-                  .objection(decidedOn, now)
-                  .<Outcome>map(Outcome.Stale::new)
-                  .ifPresentOrElse(
-                      stale -> done(thought, action, stale, began),
-                      () -> perform(thought, action, began)));
+      reader.readStatefulSetAgain(now ->
+          cache
+              .objection(decidedOn, now)
+              .<Outcome>map(Outcome.Stale::new)
+              .ifPresentOrElse(
+                  stale -> done(thought, action, stale, began),
+                  () -> perform(thought, action, began)));
     } else {
       perform(thought, action, began);
     }
@@ -250,11 +249,10 @@ public final class SimulatedSidecar implements Sidecar {
     sampler.taken(step.snapshot());
     for (Pod pod : SeedAdmission.asking(step.snapshot())) {
       SeedAdmission.answer(step.snapshot(), context.policy(), pod, Set.of())
-          .ifPresent(
-              answer ->
-                  context
-                      .seedRequests(self)
-                      .ifPresent(it -> it.replace(pod.uid(), Optional.of(answer))));
+          .ifPresent(answer ->
+              context
+                  .seedRequests(self)
+                  .ifPresent(it -> it.replace(pod.uid(), Optional.of(answer))));
     }
     executor.bypassIfStalled(step.snapshot());
     hook.taken(step, VirtualTime.BEGINNING.plusMillis(began));

@@ -261,11 +261,10 @@ final class SnapshotReader {
                   .mongods()
                   .at(pod.name())
                   .flatMap(SimulatedMongod::testWrite)
-                  .ifPresent(
-                      it ->
-                          context
-                              .timeline()
-                              .after(JOURNAL_INTERVAL + it.toMillis(), () -> answer.accept(it))),
+                  .ifPresent(it ->
+                      context
+                          .timeline()
+                          .after(JOURNAL_INTERVAL + it.toMillis(), () -> answer.accept(it))),
           got -> {
             got.ifPresent(it -> passed.put(pod.name(), it));
             pending.remove(pod);

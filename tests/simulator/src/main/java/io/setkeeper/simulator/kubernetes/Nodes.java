@@ -197,14 +197,13 @@ public final class Nodes {
   public void delete(String name) {
     pod(Names.ordinal(name))
         .filter(pod -> !pod.terminating())
-        .ifPresent(
-            pod -> {
-              pod.grace = Optional.of(settings.grace());
+        .ifPresent(pod -> {
+          pod.grace = Optional.of(settings.grace());
 
-              trace(pod, " is terminating");
-              api.change(api.state().with(pod.asObject(namesNodes)));
-              timeline.after(random.between(10, 300), () -> end(pod, settings.grace().toMillis()));
-            });
+          trace(pod, " is terminating");
+          api.change(api.state().with(pod.asObject(namesNodes)));
+          timeline.after(random.between(10, 300), () -> end(pod, settings.grace().toMillis()));
+        });
   }
 
   /**
@@ -278,16 +277,15 @@ public final class Nodes {
   /** The kubelet kills mongod about 2 s after the sidecar's request. */
   private void failProbe(PodRun pod) {
     pod.mongod()
-        .ifPresent(
-            mongod ->
-                timeline.after(
-                    random.between(1_500, 2_500),
-                    () -> {
-                      if (mongod.alive()) {
-                        trace(pod, " fails its restart probe");
-                        mongod.killAndThen(() -> crashMongod(pod));
-                      }
-                    }));
+        .ifPresent(mongod ->
+            timeline.after(
+                random.between(1_500, 2_500),
+                () -> {
+                  if (mongod.alive()) {
+                    trace(pod, " fails its restart probe");
+                    mongod.killAndThen(() -> crashMongod(pod));
+                  }
+                }));
   }
 
   private void restartMongod(PodRun pod) {
@@ -571,12 +569,11 @@ public final class Nodes {
     timeline.after(
         random.between(10, 100),
         () ->
-            api.whenUp(
-                () -> {
-                  if (!pod.lost) {
-                    show(pod);
-                  }
-                }));
+            api.whenUp(() -> {
+              if (!pod.lost) {
+                show(pod);
+              }
+            }));
   }
 
   private void end(PodRun pod, long grace) {

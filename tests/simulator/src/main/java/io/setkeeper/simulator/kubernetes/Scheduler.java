@@ -127,11 +127,10 @@ public final class Scheduler {
   public Snapshot placed(Snapshot snapshot) {
     return snapshot.withPods(
         snapshot.pods().stream()
-            .map(
-                pod ->
-                    nodeOf(pod.uid())
-                        .map(it -> it.holding(pod))
-                        .orElseGet(() -> pod.withPlacement(Placement.UNKNOWN)))
+            .map(pod ->
+                nodeOf(pod.uid())
+                    .map(it -> it.holding(pod))
+                    .orElseGet(() -> pod.withPlacement(Placement.UNKNOWN)))
             .toList());
   }
 
@@ -271,12 +270,11 @@ public final class Scheduler {
   private boolean bind(PodRun pod) {
     firstSeenByUid.putIfAbsent(pod.uid(), timeline.now());
     Optional<Node> found = pick(nodes.stream().filter(it -> takes(it, pod)));
-    found.ifPresent(
-        node -> {
-          nodesByUid.put(pod.uid(), node);
-          volumes.putIfAbsent(pod.volume(), node);
-          kubelets.trace(pod, " is scheduled to " + node.name);
-        });
+    found.ifPresent(node -> {
+      nodesByUid.put(pod.uid(), node);
+      volumes.putIfAbsent(pod.volume(), node);
+      kubelets.trace(pod, " is scheduled to " + node.name);
+    });
     return found.isPresent();
   }
 

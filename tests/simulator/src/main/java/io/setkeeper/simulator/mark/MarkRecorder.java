@@ -136,10 +136,9 @@ public final class MarkRecorder implements SidecarObserver, Observer {
             && snapshot.selfPod().filter(p -> p.ordinal() == set.firstOrdinal()).isPresent();
     boolean hidden =
         snapshot.pods().stream()
-            .anyMatch(
-                pod ->
-                    snapshot.mongod(pod.name()) instanceof Mongod.Unknown
-                        && mongods.at(pod.name()).flatMap(m -> m.config()).isPresent());
+            .anyMatch(pod ->
+                snapshot.mongod(pod.name()) instanceof Mongod.Unknown
+                    && mongods.at(pod.name()).flatMap(m -> m.config()).isPresent());
     if (lowest && hidden) {
       marks.reached(LegacyFailure.SECOND_SET);
     }
@@ -175,11 +174,10 @@ public final class MarkRecorder implements SidecarObserver, Observer {
     return snapshot.statefulSet() instanceof StatefulSetView.Known set
         && to.members().stream()
             .filter(m -> from.member(m.id()).isEmpty())
-            .anyMatch(
-                m -> {
-                  OptionalInt ordinal = set.ordinalOf(m.host());
-                  return ordinal.isPresent() && ordinal.getAsInt() < m.id();
-                });
+            .anyMatch(m -> {
+              OptionalInt ordinal = set.ordinalOf(m.host());
+              return ordinal.isPresent() && ordinal.getAsInt() < m.id();
+            });
   }
 
   private static boolean losesHalf(Snapshot snapshot, ReplicaSetConfig from) {

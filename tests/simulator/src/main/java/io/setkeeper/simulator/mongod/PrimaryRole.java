@@ -119,12 +119,11 @@ final class PrimaryRole {
     self.later(
         alone ? self.all.random.between(20, 80) : self.all.random.between(100, 900),
         () ->
-            self.write(
-                () -> {
-                  if (self.isPrimary() && self.term == term) {
-                    drained();
-                  }
-                }));
+            self.write(() -> {
+              if (self.isPrimary() && self.term == term) {
+                drained();
+              }
+            }));
   }
 
   private void drained() {

@@ -80,12 +80,11 @@ final class Replication {
   private Entry append(Entry entry) {
     if (visible == null && !self.disk.write()) {
       visible = self.volume.oplog;
-      self.write(
-          () -> {
-            visible = null;
-            passOn();
-            commitPoint.advance();
-          });
+      self.write(() -> {
+        visible = null;
+        passOn();
+        commitPoint.advance();
+      });
     }
     self.volume.oplog = entry;
     passOn();

@@ -65,11 +65,10 @@ public final class SimulatedMongod {
     self.term = Math.max(volume.votedIn, Math.max(0, volume.oplog.at().term()));
     volume
         .config()
-        .ifPresent(
-            config -> {
-              self.term = Math.max(self.term, config.version().term());
-              self.configs.install(config);
-            });
+        .ifPresent(config -> {
+          self.term = Math.max(self.term, config.version().term());
+          self.configs.install(config);
+        });
   }
 
   public String place() {
@@ -177,12 +176,11 @@ public final class SimulatedMongod {
     if (self.disk.now().locked()) {
       self.disk.lock(false);
     }
-    self.disk.whenWritten(
-        () -> {
-          if (self.alive) {
-            exit.run();
-          }
-        });
+    self.disk.whenWritten(() -> {
+      if (self.alive) {
+        exit.run();
+      }
+    });
   }
 
   /** Returns what the production adapter would sample now (module mongodb, ProgressProbe). */
@@ -311,12 +309,11 @@ public final class SimulatedMongod {
 
   /** Runs {@code replSetStepUp}. A lost election gives {@link Outcome.Stale}. */
   public void stepUp(Consumer<Outcome> then) {
-    stepUpReply(
-        reply ->
-            then.accept(
-                reply.code() == Reply.COMMAND_FAILED
-                    ? new Outcome.Stale("the election was lost: " + reply.text())
-                    : reply.outcome()));
+    stepUpReply(reply ->
+        then.accept(
+            reply.code() == Reply.COMMAND_FAILED
+                ? new Outcome.Stale("the election was lost: " + reply.text())
+                : reply.outcome()));
   }
 
   void stepUpReply(Consumer<Reply> then) {

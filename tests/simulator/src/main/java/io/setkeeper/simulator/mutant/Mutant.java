@@ -105,17 +105,14 @@ public enum Mutant implements KeeperMutation {
       "ids-used-once",
       s ->
           SnapshotChanges.primary(s)
-              .map(
-                  own ->
-                      s.withRecord(
-                          new PersistedState.Initiated(
-                                  "0",
-                                  own.config().replicaSetId().orElse(""),
-                                  own.config().highestId())
-                              .havingCommitted(own.config())
-                              .reserving(
-                                  Short.MAX_VALUE,
-                                  new ConfigVersion(own.term(), own.config().version().version()))))
+              .map(own ->
+                  s.withRecord(
+                      new PersistedState.Initiated(
+                              "0", own.config().replicaSetId().orElse(""), own.config().highestId())
+                          .havingCommitted(own.config())
+                          .reserving(
+                              Short.MAX_VALUE,
+                              new ConfigVersion(own.term(), own.config().version().version()))))
               .orElse(s)),
   REUSES_IDS(
       "gives new members the lowest free _id",
@@ -170,18 +167,14 @@ public enum Mutant implements KeeperMutation {
       "removed-on-request",
       (s, d) ->
           SnapshotChanges.primary(s)
-              .flatMap(
-                  own ->
-                      own.peers().stream()
-                          .filter(p -> !p.healthy())
-                          .filter(p -> p.silence().compareTo(Duration.ofSeconds(15)) > 0)
-                          .findFirst()
-                          .map(
-                              sick ->
-                                  SnapshotChanges.reconfig(
-                                      d,
-                                      own.config(),
-                                      own.config().without(m -> m.id() == sick.id()))))
+              .flatMap(own ->
+                  own.peers().stream()
+                      .filter(p -> !p.healthy())
+                      .filter(p -> p.silence().compareTo(Duration.ofSeconds(15)) > 0)
+                      .findFirst()
+                      .map(sick ->
+                          SnapshotChanges.reconfig(
+                              d, own.config(), own.config().without(m -> m.id() == sick.id()))))
               .orElse(d)),
   REMOVES_THE_LOWEST(
       "removes the lowest ordinal first",
@@ -312,10 +305,9 @@ public enum Mutant implements KeeperMutation {
       "horizons-protected",
       s ->
           Optional.ofNullable(s.protections().get(s.self()))
-              .map(
-                  own ->
-                      s.withProtections(
-                          s.pods().stream().collect(Collectors.toMap(Pod::name, _ -> own))))
+              .map(own ->
+                  s.withProtections(
+                      s.pods().stream().collect(Collectors.toMap(Pod::name, _ -> own))))
               .orElse(s)),
   DROPS_UNNAMED_HORIZONS(
       "removes the horizons when the annotation is missing",
@@ -323,11 +315,10 @@ public enum Mutant implements KeeperMutation {
       s ->
           SnapshotChanges.statefulSet(
               s,
-              StatefulSetEdits.annotate(
-                  it ->
-                      it.withExternal(
-                          it.external()
-                              .or(() -> Optional.of(ExternalAccess.parse(ExternalAccess.NONE))))))),
+              StatefulSetEdits.annotate(it ->
+                  it.withExternal(
+                      it.external()
+                          .or(() -> Optional.of(ExternalAccess.parse(ExternalAccess.NONE))))))),
   TAKES_OVER_USERS(
       "takes over a manually created user", "foreign-users-stay", UserViews::allMarked),
   UNREAD_IS_UNDECLARED(
@@ -825,15 +816,13 @@ public enum Mutant implements KeeperMutation {
     Reason reason = decision.reason();
     return SnapshotChanges.primary(s)
         .filter(_ -> reason.what().startsWith("Waiting to give") && reason.why().contains(why))
-        .flatMap(
-            own ->
-                s.pods().stream()
-                    .filter(
-                        it ->
-                            reason.what().contains(it.name()) && it.terminating() == isTerminating)
-                    .flatMap(it -> own.config().member(it.host()).stream())
-                    .findFirst()
-                    .map(it -> withVote(decision, own, it)))
+        .flatMap(own ->
+            s.pods().stream()
+                .filter(
+                    it -> reason.what().contains(it.name()) && it.terminating() == isTerminating)
+                .flatMap(it -> own.config().member(it.host()).stream())
+                .findFirst()
+                .map(it -> withVote(decision, own, it)))
         .orElse(decision);
   }
 
@@ -851,12 +840,9 @@ public enum Mutant implements KeeperMutation {
         .stalls()
         .replaceableAt()
         .filter(_ -> decision.reason().what().startsWith("Waiting for a working majority"))
-        .map(
-            now ->
-                Reconciler.decide(
-                    s.withMemory(s.memory().withStalls(StallMemory.NONE)),
-                    Policy.of(Names.SET),
-                    now))
+        .map(now ->
+            Reconciler.decide(
+                s.withMemory(s.memory().withStalls(StallMemory.NONE)), Policy.of(Names.SET), now))
         .orElse(decision);
   }
 
@@ -883,11 +869,10 @@ public enum Mutant implements KeeperMutation {
   private static Optional<Member> emptyWithoutVote(Mongod.InSet own) {
     return own.config().members().stream()
         .filter(m -> !m.voting() && own.committed())
-        .filter(
-            m ->
-                own.peer(m.id())
-                    .filter(p -> p.healthy() && p.state() == MemberState.STARTUP2)
-                    .isPresent())
+        .filter(m ->
+            own.peer(m.id())
+                .filter(p -> p.healthy() && p.state() == MemberState.STARTUP2)
+                .isPresent())
         .findFirst();
   }
 
@@ -913,11 +898,10 @@ public enum Mutant implements KeeperMutation {
     return snapshot.statefulSet() instanceof StatefulSetView.Known set
         ? own.config().members().stream()
             .filter(m -> m.id() != own.selfId())
-            .filter(
-                m -> {
-                  OptionalInt ordinal = set.ordinalOf(m.host());
-                  return ordinal.isPresent() && !set.wants(ordinal.getAsInt());
-                })
+            .filter(m -> {
+              OptionalInt ordinal = set.ordinalOf(m.host());
+              return ordinal.isPresent() && !set.wants(ordinal.getAsInt());
+            })
             .reduce(last)
         : Optional.empty();
   }

@@ -60,19 +60,18 @@ public final class Mutation {
       threads.add(
           Thread.ofPlatform()
               .daemon()
-              .start(
-                  () -> {
-                    long seed;
-                    while (caught.get().isEmpty()
-                        && !isStopped.getAsBoolean()
-                        && (seed = next.getAndIncrement()) <= SEEDS) {
-                      Result result = run(mutant, seed);
-                      run.incrementAndGet();
-                      if (isCaught(mutant, result)) {
-                        caught.compareAndSet(Optional.empty(), Optional.of(result));
-                      }
-                    }
-                  }));
+              .start(() -> {
+                long seed;
+                while (caught.get().isEmpty()
+                    && !isStopped.getAsBoolean()
+                    && (seed = next.getAndIncrement()) <= SEEDS) {
+                  Result result = run(mutant, seed);
+                  run.incrementAndGet();
+                  if (isCaught(mutant, result)) {
+                    caught.compareAndSet(Optional.empty(), Optional.of(result));
+                  }
+                }
+              }));
     }
     for (Thread thread : threads) {
       thread.join();

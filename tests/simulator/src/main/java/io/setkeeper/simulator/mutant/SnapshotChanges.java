@@ -49,15 +49,14 @@ final class SnapshotChanges {
                     in.config(),
                     in.committed(),
                     in.peers().stream()
-                        .map(
-                            p ->
-                                new PeerView(
-                                    p.id(),
-                                    p.state(),
-                                    p.healthy(),
-                                    p.applied(),
-                                    p.silence(),
-                                    p.unheard()))
+                        .map(p ->
+                            new PeerView(
+                                p.id(),
+                                p.state(),
+                                p.healthy(),
+                                p.applied(),
+                                p.silence(),
+                                p.unheard()))
                         .toList(),
                     in.heartbeatInterval(),
                     in.defaultWriteConcern(),

@@ -29,14 +29,13 @@ final class SpreadFlaws {
 
   /** Takes the placeholders that match for placed. */
   static PlanMutation trusting(BiPredicate<SpreadState, Placeholder> matches) {
-    return seeing(
-        s ->
-            withPlaceholders(
-                s,
-                it ->
-                    matches.test(s, it)
-                        ? new Placeholder(it.move(), it.role(), State.PLACED, it.age())
-                        : it));
+    return seeing(s ->
+        withPlaceholders(
+            s,
+            it ->
+                matches.test(s, it)
+                    ? new Placeholder(it.move(), it.role(), State.PLACED, it.age())
+                    : it));
   }
 
   static boolean isSecondTrial(SpreadState state, Placeholder placeholder) {
@@ -46,10 +45,9 @@ final class SpreadFlaws {
   }
 
   static PlanMutation withYoungPlaceholders() {
-    return seeing(
-        s ->
-            withPlaceholders(
-                s, it -> new Placeholder(it.move(), it.role(), it.state(), Duration.ZERO)));
+    return seeing(s ->
+        withPlaceholders(
+            s, it -> new Placeholder(it.move(), it.role(), it.state(), Duration.ZERO)));
   }
 
   static PlanMutation withYoungMove() {
@@ -118,11 +116,10 @@ final class SpreadFlaws {
 
   private static PlanMutation deciding(
       Change planned, BiFunction<SpreadState, SpreadStep, SpreadStep> instead) {
-    return PlanMutation.spreading(
-        (set, state) -> {
-          Next<SpreadStep> next = Spread.next(set, state);
-          return is(next, planned) ? next.map(it -> instead.apply(state, it), it -> it) : next;
-        });
+    return PlanMutation.spreading((set, state) -> {
+      Next<SpreadStep> next = Spread.next(set, state);
+      return is(next, planned) ? next.map(it -> instead.apply(state, it), it -> it) : next;
+    });
   }
 
   private static boolean is(Next<SpreadStep> next, Change change) {
@@ -134,10 +131,9 @@ final class SpreadFlaws {
   }
 
   private static PlanMutation seeingMove(UnaryOperator<Begun> sees) {
-    return seeing(
-        s ->
-            new SpreadState(
-                s.snapshot(), s.begun().map(sees), s.placeholders(), s.moved(), s.ruledOut()));
+    return seeing(s ->
+        new SpreadState(
+            s.snapshot(), s.begun().map(sees), s.placeholders(), s.moved(), s.ruledOut()));
   }
 
   private static Begun with(Begun it, Duration age, boolean isWithdrawn, Duration podAge) {

@@ -51,23 +51,21 @@ final class StandbyFlaws {
                         .withSite(
                             it.join()
                                 .site()
-                                .map(
-                                    old ->
-                                        new SiteRequest(
-                                            old.kind(), own.config().version().version())))))
+                                .map(old ->
+                                    new SiteRequest(
+                                        old.kind(), own.config().version().version())))))
         : s;
   }
 
   static Snapshot withoutDivergence(Snapshot s) {
     return SourcePrimary.of(s)
-        .map(
-            primary ->
-                SnapshotChanges.mongods(
-                    s,
-                    it ->
-                        it instanceof Mongod.Removed removed
-                            ? new Mongod.Removed(removed.config(), primary.answer().applied())
-                            : it))
+        .map(primary ->
+            SnapshotChanges.mongods(
+                s,
+                it ->
+                    it instanceof Mongod.Removed removed
+                        ? new Mongod.Removed(removed.config(), primary.answer().applied())
+                        : it))
         .orElse(s);
   }
 
@@ -80,12 +78,11 @@ final class StandbyFlaws {
                 it instanceof Mongod.InSet in && !in.writable()
                     ? in.withPeers(
                         in.peers().stream()
-                            .filter(
-                                peer ->
-                                    in.config()
-                                        .member(peer.id())
-                                        .flatMap(member -> s.pod(member.host()))
-                                        .isPresent())
+                            .filter(peer ->
+                                in.config()
+                                    .member(peer.id())
+                                    .flatMap(member -> s.pod(member.host()))
+                                    .isPresent())
                             .toList())
                     : it)
         : s;
@@ -106,17 +103,15 @@ final class StandbyFlaws {
   static Decision withVoteForStandby(Snapshot s, Decision decision) {
     return SnapshotChanges.primary(s)
         .filter(_ -> decision instanceof Decision.Converged)
-        .flatMap(
-            own ->
-                own.config().members().stream()
-                    .filter(it -> SiteRole.STANDBY.includes(it) && Quorum.isHealthy(it, own))
-                    .findFirst()
-                    .map(
-                        it ->
-                            SnapshotChanges.reconfig(
-                                decision,
-                                own.config(),
-                                own.config().change(it.id(), member -> member.with(1, 0)))))
+        .flatMap(own ->
+            own.config().members().stream()
+                .filter(it -> SiteRole.STANDBY.includes(it) && Quorum.isHealthy(it, own))
+                .findFirst()
+                .map(it ->
+                    SnapshotChanges.reconfig(
+                        decision,
+                        own.config(),
+                        own.config().change(it.id(), member -> member.with(1, 0)))))
         .orElse(decision);
   }
 

@@ -26,10 +26,9 @@ final class UserViews {
                 v.declared(),
                 v.unusable(),
                 v.stored().stream()
-                    .map(
-                        it ->
-                            new UsersView.Stored(
-                                it.principal(), it.id(), it.secret().or(() -> Optional.of("any"))))
+                    .map(it ->
+                        new UsersView.Stored(
+                            it.principal(), it.id(), it.secret().or(() -> Optional.of("any"))))
                     .toList(),
                 v.failures()));
   }

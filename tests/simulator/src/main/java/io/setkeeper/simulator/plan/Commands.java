@@ -160,12 +160,11 @@ public final class Commands {
     return command.firstWriteAt().stream()
         .boxed()
         .flatMap(at -> cluster.api().wantedSince(at).stream())
-        .anyMatch(
-            it ->
-                it.size() > now.size()
-                    || addsArbiter(it, now)
-                    || addsNonMember(it, now)
-                    || isHandedBack());
+        .anyMatch(it ->
+            it.size() > now.size()
+                || addsArbiter(it, now)
+                || addsNonMember(it, now)
+                || isHandedBack());
   }
 
   /** Whether there are more pods than before that the size annotation keeps out of the set. */

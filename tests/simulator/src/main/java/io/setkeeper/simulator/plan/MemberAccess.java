@@ -141,9 +141,8 @@ final class MemberAccess implements PodEvents {
     cluster.nodes().pods().stream()
         .filter(other -> other.mongod().isPresent())
         .filter(other -> !other.equals(pod) && !acceptEachOther(pod, other))
-        .map(
-            other ->
-                "the mongods of %s and %s reject each other".formatted(pod.name(), other.name()))
+        .map(other ->
+            "the mongods of %s and %s reject each other".formatted(pod.name(), other.name()))
         .forEach(what -> cluster.violates(new Violation("members-accept-each-other", what)));
   }
 

@@ -192,10 +192,9 @@ public final class SpreadInvariants {
     // A pod that leaves a crowded node may go to any zone.
     return Stream.of(Kind.NODE, Kind.ZONE)
         .filter(kind -> kind == Kind.NODE || kind == move.kind() || move.way() == Move.Way.VOTE)
-        .allMatch(
-            kind ->
-                excess(placed, config(voting).orElseThrow(), kind) + (kind == move.kind() ? 1 : 0)
-                    <= excess(before, config(before).orElseThrow(), kind));
+        .allMatch(kind ->
+            excess(placed, config(voting).orElseThrow(), kind) + (kind == move.kind() ? 1 : 0)
+                <= excess(before, config(before).orElseThrow(), kind));
   }
 
   /** The number of votes that must leave the single points of one kind. */

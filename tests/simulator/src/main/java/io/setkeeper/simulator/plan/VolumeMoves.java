@@ -258,18 +258,17 @@ final class VolumeMoves implements PodEvents, SidecarObserver {
   public void acts(Snapshot snapshot, Action action, long readStart) {
     lastUsers.keySet().removeIf(this::hasNewData);
     if (action instanceof Action.Reconfig(var from, var to)) {
-      lastUsers.forEach(
-          (ordinal, user) -> {
-            boolean seemsUntouched =
-                snapshot.pod(ordinal).stream()
-                    .anyMatch(it -> user.equals(Optional.of(it.uid())) && !it.terminating());
-            if (!votes(from, ordinal) && votes(to, ordinal) && !seemsUntouched) {
-              cluster.violates(
-                  new Violation(
-                      "deleted-volumes-get-no-vote",
-                      Names.pod(ordinal) + " gets a vote, although its PVC was deleted"));
-            }
-          });
+      lastUsers.forEach((ordinal, user) -> {
+        boolean seemsUntouched =
+            snapshot.pod(ordinal).stream()
+                .anyMatch(it -> user.equals(Optional.of(it.uid())) && !it.terminating());
+        if (!votes(from, ordinal) && votes(to, ordinal) && !seemsUntouched) {
+          cluster.violates(
+              new Violation(
+                  "deleted-volumes-get-no-vote",
+                  Names.pod(ordinal) + " gets a vote, although its PVC was deleted"));
+        }
+      });
     }
   }
 

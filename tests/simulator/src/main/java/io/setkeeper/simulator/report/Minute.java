@@ -61,10 +61,9 @@ final class Minute {
   private List<TimeSpan> orders() {
     return timeline
         .in("api", scale.from(), scale.to())
-        .map(
-            moment ->
-                new TimeSpan(
-                    moment.event().at(), moment.event().at(), shortened(moment), moment.number()))
+        .map(moment ->
+            new TimeSpan(
+                moment.event().at(), moment.event().at(), shortened(moment), moment.number()))
         .toList();
   }
 
@@ -126,21 +125,20 @@ final class Minute {
     timeline
         .between(scale.from(), scale.to() + 1)
         .filter(moment -> moment.is(Trace.Kind.VIOLATION))
-        .forEach(
-            moment -> {
-              double x = scale.x(moment.event().at());
-              String text = "✖ violation: " + moment.event().text();
-              front
-                  .link(moment.anchor())
-                  .rect("violation", x - 1.5, 0, 3, y, text)
-                  .text(
-                      x > Scale.WIDTH / 2 ? "violated last" : "violated",
-                      x > Scale.WIDTH / 2 ? x - 5 : x + 5,
-                      AXIS + 3,
-                      Scale.fitted(text, Scale.WIDTH / 2),
-                      text)
-                  .endLink();
-            });
+        .forEach(moment -> {
+          double x = scale.x(moment.event().at());
+          String text = "✖ violation: " + moment.event().text();
+          front
+              .link(moment.anchor())
+              .rect("violation", x - 1.5, 0, 3, y, text)
+              .text(
+                  x > Scale.WIDTH / 2 ? "violated last" : "violated",
+                  x > Scale.WIDTH / 2 ? x - 5 : x + 5,
+                  AXIS + 3,
+                  Scale.fitted(text, Scale.WIDTH / 2),
+                  text)
+              .endLink();
+        });
   }
 
   /**

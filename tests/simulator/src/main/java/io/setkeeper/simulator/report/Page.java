@@ -68,10 +68,9 @@ public final class Page {
   private static String violations(Timeline timeline) {
     return timeline
         .all(Trace.Kind.VIOLATION)
-        .map(
-            moment ->
-                "<p class=\"banner\"><a href=\"#%s\">✖ %s: %s</a>\n"
-                    .formatted(moment.anchor(), moment.time(), Svg.escape(moment.event().text())))
+        .map(moment ->
+            "<p class=\"banner\"><a href=\"#%s\">✖ %s: %s</a>\n"
+                .formatted(moment.anchor(), moment.time(), Svg.escape(moment.event().text())))
         .collect(Collectors.joining());
   }
 
@@ -91,14 +90,13 @@ public final class Page {
       String rows =
           timeline
               .all(Trace.Kind.CONFIG)
-              .map(
-                  moment ->
-                      "<tr><td><a href=\"#%s\">%s</a><td>%s<td>%s\n"
-                          .formatted(
-                              moment.anchor(),
-                              moment.time(),
-                              Svg.escape(moment.pod()),
-                              Svg.escape(moment.event().text())))
+              .map(moment ->
+                  "<tr><td><a href=\"#%s\">%s</a><td>%s<td>%s\n"
+                      .formatted(
+                          moment.anchor(),
+                          moment.time(),
+                          Svg.escape(moment.pod()),
+                          Svg.escape(moment.event().text())))
               .collect(Collectors.joining());
       return "<table><tr><th>Time<th>Written by<th>Config\n" + rows + "</table>\n";
     }

@@ -72,16 +72,15 @@ final class PodLane {
     timeline
         .in("sidecar/" + pod, scale.from(), scale.to())
         .filter(moment -> moment.is(Trace.Kind.DECISION))
-        .forEach(
-            moment ->
-                svg.link(moment.anchor())
-                    .circle(
-                        "decision " + DecisionText.of(moment).kind(),
-                        scale.x(moment.event().at()),
-                        y,
-                        3.6,
-                        moment.time() + " sidecar of " + pod + "\n" + moment.event().text())
-                    .endLink());
+        .forEach(moment ->
+            svg.link(moment.anchor())
+                .circle(
+                    "decision " + DecisionText.of(moment).kind(),
+                    scale.x(moment.event().at()),
+                    y,
+                    3.6,
+                    moment.time() + " sidecar of " + pod + "\n" + moment.event().text())
+                .endLink());
   }
 
   /**

@@ -74,11 +74,8 @@ record ClusterInvariants(ShardingRun run) {
   /** A set that is not where its annotation wants it. */
   Optional<ShardSet> misplaced() {
     return run.mongo.sets.stream()
-        .filter(
-            it ->
-                it.drain.isOn()
-                    ? it.isListed()
-                    : it.phase == Phase.NEW || it.phase == Phase.DRAINING)
+        .filter(it ->
+            it.drain.isOn() ? it.isListed() : it.phase == Phase.NEW || it.phase == Phase.DRAINING)
         .findFirst();
   }
 

@@ -115,16 +115,14 @@ public final class SpreadRun {
     int open = random.oneOf(List.of(1, 2, 2, 2, 3));
     int pods = cluster.statefulSet().replicas();
     return IntStream.range(0, (int) random.between(3, 6))
-        .mapToObj(
-            i -> {
-              long zone = i < 2 && random.happens(0.3) ? 0 : i % Math.max(1, zones);
-              Node node =
-                  new Node(
-                      "node-" + i, zones == 0 ? Optional.empty() : Optional.of("zone-" + zone));
-              node.room = Math.ceilDiv(pods, open) + (int) random.between(0, 1);
-              node.isCordoned = i >= open;
-              return node;
-            })
+        .mapToObj(i -> {
+          long zone = i < 2 && random.happens(0.3) ? 0 : i % Math.max(1, zones);
+          Node node =
+              new Node("node-" + i, zones == 0 ? Optional.empty() : Optional.of("zone-" + zone));
+          node.room = Math.ceilDiv(pods, open) + (int) random.between(0, 1);
+          node.isCordoned = i >= open;
+          return node;
+        })
         .toList();
   }
 

@@ -76,11 +76,10 @@ record ActionInvariants(SitePair pair, Site site) implements SidecarObserver {
         .filter(it -> it.state().readable() && !it.isTerminating() && it.hasBeenMemberSince(since))
         .filter(it -> pair.network().haveReachedEachOtherSince(survivor, it.place(), since))
         .findFirst()
-        .ifPresent(
-            it ->
-                pair.violates(
-                    "promoted-only-if-silent",
-                    "%s is promoted while %s answers".formatted(survivor, it.place())));
+        .ifPresent(it ->
+            pair.violates(
+                "promoted-only-if-silent",
+                "%s is promoted while %s answers".formatted(survivor, it.place())));
   }
 
   private void checkReconfig(

@@ -27,29 +27,25 @@ record ConvergedSites(SitePair pair) {
             active.statefulSet(),
             primary.withConfig(config.without(standby::includes)),
             active::host)
-        .or(
-            () ->
-                unless(
-                    pair.running().filter(SimulatedMongod::writable).count() == 1,
-                    "there are two primaries"))
-        .or(
-            () ->
-                unless(
-                    active.record().filter(it -> it.join().isEmpty()).isPresent(),
-                    "the active site is not recorded as an ordinary set"))
-        .or(
-            () ->
-                unless(
-                    config.members().stream().filter(active::includes).noneMatch(Member::hidden),
-                    "a member of the active site is hidden"))
-        .or(
-            () ->
-                withStandby
-                    ? lacksAsStandby(standby, primary)
-                    : unless(
-                        !SiteRole.isUsedIn(config)
-                            && config.members().stream().noneMatch(standby::includes),
-                        "the config still has the standby or its tags"));
+        .or(() ->
+            unless(
+                pair.running().filter(SimulatedMongod::writable).count() == 1,
+                "there are two primaries"))
+        .or(() ->
+            unless(
+                active.record().filter(it -> it.join().isEmpty()).isPresent(),
+                "the active site is not recorded as an ordinary set"))
+        .or(() ->
+            unless(
+                config.members().stream().filter(active::includes).noneMatch(Member::hidden),
+                "a member of the active site is hidden"))
+        .or(() ->
+            withStandby
+                ? lacksAsStandby(standby, primary)
+                : unless(
+                    !SiteRole.isUsedIn(config)
+                        && config.members().stream().noneMatch(standby::includes),
+                    "the config still has the standby or its tags"));
   }
 
   private static Optional<String> lacksAsStandby(Site site, Mongod.InSet primary) {
@@ -62,43 +58,36 @@ record ConvergedSites(SitePair pair) {
                 .toList()
                 .equals(site.statefulSet().dataOrdinals().boxed().toList()),
             "the standby's members are not its pods")
-        .or(
-            () ->
-                unless(
-                    members.stream()
-                        .allMatch(
-                            it ->
-                                it.hidden() != site.statefulSet().annotations().join().relay()
-                                    && !Sites.isAnnounced(it)
-                                    && it.votes() == 0),
-                    "a member of the standby votes, or has the wrong visibility"))
-        .or(
-            () ->
-                unless(
-                    members.stream().allMatch(it -> Quorum.isHealthy(it, primary)),
-                    "a member of the standby is not healthy"))
-        .or(
-            () ->
-                unless(
-                    all.stream()
-                        .allMatch(
-                            it ->
-                                it.arbiterOnly()
-                                    || (site.includes(it) ? SiteRole.STANDBY : SiteRole.ACTIVE)
-                                        .includes(it)),
-                    "a member lacks the tag of its site"))
-        .or(
-            () ->
-                unless(
-                    site.record()
-                        .flatMap(PersistedState.Initiated::join)
-                        .filter(
-                            it ->
-                                it.standby()
-                                    && it.phase() == Join.Phase.FOLLOW
-                                    && it.added().size() == members.size())
-                        .isPresent(),
-                    "the standby is not recorded"));
+        .or(() ->
+            unless(
+                members.stream()
+                    .allMatch(it ->
+                        it.hidden() != site.statefulSet().annotations().join().relay()
+                            && !Sites.isAnnounced(it)
+                            && it.votes() == 0),
+                "a member of the standby votes, or has the wrong visibility"))
+        .or(() ->
+            unless(
+                members.stream().allMatch(it -> Quorum.isHealthy(it, primary)),
+                "a member of the standby is not healthy"))
+        .or(() ->
+            unless(
+                all.stream()
+                    .allMatch(it ->
+                        it.arbiterOnly()
+                            || (site.includes(it) ? SiteRole.STANDBY : SiteRole.ACTIVE)
+                                .includes(it)),
+                "a member lacks the tag of its site"))
+        .or(() ->
+            unless(
+                site.record()
+                    .flatMap(PersistedState.Initiated::join)
+                    .filter(it ->
+                        it.standby()
+                            && it.phase() == Join.Phase.FOLLOW
+                            && it.added().size() == members.size())
+                    .isPresent(),
+                "the standby is not recorded"));
   }
 
   private static Optional<String> unless(boolean holds, String lack) {

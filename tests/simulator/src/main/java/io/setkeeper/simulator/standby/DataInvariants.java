@@ -163,11 +163,10 @@ final class DataInvariants implements Observer {
         config.members().stream()
             .flatMap(it -> pair.mongod(it).stream())
             .filter(it -> it.config().isPresent() && !isAbandoned(it) && knewAt(it.place(), since))
-            .anyMatch(
-                it ->
-                    it.hasBeenMemberSince(since)
-                        && pair.network()
-                            .haveReachedEachOtherSince(primary.place(), it.place(), since));
+            .anyMatch(it ->
+                it.hasBeenMemberSince(since)
+                    && pair.network()
+                        .haveReachedEachOtherSince(primary.place(), it.place(), since));
     boolean bySidecar =
         site.record().filter(it -> it.hasReplaced(config)).isPresent()
             && knewAt(Network.API, since)
@@ -193,11 +192,10 @@ final class DataInvariants implements Observer {
       acknowledged.stream()
           .filter(it -> from.holds(it) && !to.holds(it))
           .findFirst()
-          .ifPresent(
-              it ->
-                  pair.violates(
-                      "old-site-keeps-its-data",
-                      "%s rolls back the acknowledged write %s".formatted(mongod.place(), it)));
+          .ifPresent(it ->
+              pair.violates(
+                  "old-site-keeps-its-data",
+                  "%s rolls back the acknowledged write %s".formatted(mongod.place(), it)));
     }
   }
 }

@@ -112,11 +112,10 @@ final class SiteFaults {
       case SIDECAR_CRASH -> site.nodes().crashSidecar(pod);
       case SIDECAR_FREEZE ->
           pod.sidecar()
-              .ifPresent(
-                  it -> {
-                    it.freeze();
-                    repairLater(it::thaw);
-                  });
+              .ifPresent(it -> {
+                it.freeze();
+                repairLater(it::thaw);
+              });
       case CRASH_IN_ACTION -> {} // see crashInActions
       case POD_DELETED -> {
         if (site.api().isUp()) {

@@ -108,11 +108,10 @@ final class SiteOwner {
           config
               .filter(isDone.negate())
               .map(it -> new SiteRequest(kind, it.version().version()))
-              .ifPresent(
-                  request ->
-                      site.annotate(
-                          "requests " + request,
-                          it -> it.withJoin(it.join().withSite(Optional.of(request)))));
+              .ifPresent(request ->
+                  site.annotate(
+                      "requests " + request,
+                      it -> it.withJoin(it.join().withSite(Optional.of(request)))));
           return config.filter(isDone).isPresent();
         });
   }

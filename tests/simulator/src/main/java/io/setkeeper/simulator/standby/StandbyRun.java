@@ -51,10 +51,8 @@ public final class StandbyRun {
     faults = new SiteFaults(pair, random.split());
     if (seed % 5 == 0) {
       pair.sites()
-          .forEach(
-              site ->
-                  site.annotate(
-                      "is to relay the oplog", it -> it.withJoin(it.join().withRelay(true))));
+          .forEach(site ->
+              site.annotate("is to relay the oplog", it -> it.withJoin(it.join().withRelay(true))));
     }
     if (random.happens(0.05)) {
       pair.sites().forEach(it -> it.nodes().showNames());

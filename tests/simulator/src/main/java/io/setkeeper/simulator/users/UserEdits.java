@@ -82,26 +82,21 @@ public final class UserEdits {
       case DELETE_SECRET -> users.secrets.remove(APP);
       // A request stays for good, as it does in a manifest.
       case ORDER_DROP ->
-          withAny(
-              (_, it) ->
-                  users.annotations.merge(
-                      it.principal().kind().droppedBy(),
-                      it.order(),
-                      (all, one) -> all + "," + one));
+          withAny((_, it) ->
+              users.annotations.merge(
+                  it.principal().kind().droppedBy(), it.order(), (all, one) -> all + "," + one));
       case CHANGE_BY_HAND ->
-          withAny(
-              (primary, it) ->
-                  users.write(
-                      primary,
-                      it.principal(),
-                      Optional.of(new SimulatedUsers.Account(it, Optional.empty()))));
+          withAny((primary, it) ->
+              users.write(
+                  primary,
+                  it.principal(),
+                  Optional.of(new SimulatedUsers.Account(it, Optional.empty()))));
       case DROP_BY_HAND ->
-          withAny(
-              (primary, it) -> {
-                if (it.secret().isPresent()) {
-                  users.write(primary, it.principal(), Optional.empty());
-                }
-              });
+          withAny((primary, it) -> {
+            if (it.secret().isPresent()) {
+              users.write(primary, it.principal(), Optional.empty());
+            }
+          });
     }
   }
 

@@ -17,11 +17,10 @@ class TerminationsLeaveMajorityTest {
   private static ReplicaSetConfig config(int voters, int others) {
     List<Member> members =
         java.util.stream.IntStream.range(0, voters + others)
-            .mapToObj(
-                id -> {
-                  Member member = Member.voter(id, new HostPort("mongo-" + id, 27017));
-                  return id < voters ? member : member.with(0, 0);
-                })
+            .mapToObj(id -> {
+              Member member = Member.voter(id, new HostPort("mongo-" + id, 27017));
+              return id < voters ? member : member.with(0, 0);
+            })
             .toList();
     return new ReplicaSetConfig("rs0", new ConfigVersion(1, 1), members, Optional.of("6b06"));
   }

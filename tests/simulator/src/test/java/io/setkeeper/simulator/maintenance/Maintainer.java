@@ -51,12 +51,11 @@ enum Maintainer {
             now)
         .stream()
         .filter(it -> !drops(it, state))
-        .map(
-            it ->
-                this == EXPANDS_TO_MAXIMUM && it instanceof MaintenanceTask.Expand expand
-                    ? new MaintenanceTask.Expand(
-                        it.statefulSet(), expand.pvc(), new StorageSize(ModelSet.MAXIMUM), it.why())
-                    : it)
+        .map(it ->
+            this == EXPANDS_TO_MAXIMUM && it instanceof MaintenanceTask.Expand expand
+                ? new MaintenanceTask.Expand(
+                    it.statefulSet(), expand.pvc(), new StorageSize(ModelSet.MAXIMUM), it.why())
+                : it)
         .toList();
   }
 

@@ -229,22 +229,20 @@ final class ModelSet {
             "rs0",
             new ConfigVersion(1, 1),
             members.stream()
-                .map(
-                    it ->
-                        it.votes
-                            ? Member.voter(it.ordinal, it.host())
-                            : Member.newcomer(it.ordinal, it.host()))
+                .map(it ->
+                    it.votes
+                        ? Member.voter(it.ordinal, it.host())
+                        : Member.newcomer(it.ordinal, it.host()))
                 .toList(),
             Optional.of("65aa"));
     List<PeerView> peers =
         members.stream()
-            .map(
-                it ->
-                    PeerView.of(
-                        it.ordinal,
-                        it.ordinal == primary ? MemberState.PRIMARY : it.state(),
-                        it.answers(),
-                        OpTime.NONE))
+            .map(it ->
+                PeerView.of(
+                    it.ordinal,
+                    it.ordinal == primary ? MemberState.PRIMARY : it.state(),
+                    it.answers(),
+                    OpTime.NONE))
             .toList();
     Map<String, Mongod> mongods =
         peers.stream()
@@ -268,17 +266,16 @@ final class ModelSet {
         new StatefulSetView.Known(
             "shop", "db", members.size(), 0, false, true, AnnotationSpec.NONE),
         members.stream()
-            .map(
-                it ->
-                    new Pod(
-                        it.pod,
-                        it.ordinal,
-                        it.pod,
-                        it.host(),
-                        Optional.of("192.0.2." + it.ordinal),
-                        true,
-                        Optional.empty(),
-                        Optional.empty()))
+            .map(it ->
+                new Pod(
+                    it.pod,
+                    it.ordinal,
+                    it.pod,
+                    it.host(),
+                    Optional.of("192.0.2." + it.ordinal),
+                    true,
+                    Optional.empty(),
+                    Optional.empty()))
             .toList(),
         List.of(),
         new PersistedState.None(),

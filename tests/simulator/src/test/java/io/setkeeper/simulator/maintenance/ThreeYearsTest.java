@@ -22,11 +22,10 @@ class ThreeYearsTest {
     Set<StepReason.Code> reached = new HashSet<>();
     IntStream.range(0, SEEDS)
         .map(i -> FIRST + i)
-        .forEach(
-            seed ->
-                assertThatCode(() -> reached.addAll(Years.run(seed, Maintainer.PRODUCTION)))
-                    .as("seed %d", seed)
-                    .doesNotThrowAnyException());
+        .forEach(seed ->
+            assertThatCode(() -> reached.addAll(Years.run(seed, Maintainer.PRODUCTION)))
+                .as("seed %d", seed)
+                .doesNotThrowAnyException());
 
     assertThat(reached)
         .contains(

@@ -64,13 +64,12 @@ class InitiationTest {
     taken.start(1);
     taken.pass(1_000);
     assertThat(
-            taken.outcome(
-                then ->
-                    taken
-                        .mongod(1)
-                        .initiate(
-                            ReplicaSetConfig.initial("rs0", List.of(Lab.voter(1), Lab.voter(0))),
-                            then)))
+            taken.outcome(then ->
+                taken
+                    .mongod(1)
+                    .initiate(
+                        ReplicaSetConfig.initial("rs0", List.of(Lab.voter(1), Lab.voter(0))),
+                        then)))
         .isInstanceOf(Outcome.Refused.class);
   }
 

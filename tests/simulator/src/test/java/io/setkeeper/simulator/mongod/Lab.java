@@ -138,15 +138,13 @@ final class Lab {
 
   boolean isWhole() {
     return primary()
-        .filter(
-            p ->
-                ask(p).committed()
-                    && ask(p).peers().stream()
-                        .allMatch(
-                            peer ->
-                                peer.state() == MemberState.PRIMARY
-                                    || peer.state() == MemberState.SECONDARY
-                                    || peer.state() == MemberState.ARBITER))
+        .filter(p ->
+            ask(p).committed()
+                && ask(p).peers().stream()
+                    .allMatch(peer ->
+                        peer.state() == MemberState.PRIMARY
+                            || peer.state() == MemberState.SECONDARY
+                            || peer.state() == MemberState.ARBITER))
         .isPresent();
   }
 }

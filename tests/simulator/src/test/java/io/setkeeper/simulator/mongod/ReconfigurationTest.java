@@ -148,10 +148,9 @@ class ReconfigurationTest {
     ReplicaSetConfig from = lab.ask(survivor).config();
 
     assertThat(
-            lab.outcome(
-                then ->
-                    lab.mongod(survivor)
-                        .forceReconfig(from, from.without(m -> m.id() != survivor), then)))
+            lab.outcome(then ->
+                lab.mongod(survivor)
+                    .forceReconfig(from, from.without(m -> m.id() != survivor), then)))
         .isEqualTo(new Outcome.Done());
     lab.until(() -> lab.mongod(survivor).writable());
     assertThat(lab.ask(survivor).config().version().term()).isNegative();

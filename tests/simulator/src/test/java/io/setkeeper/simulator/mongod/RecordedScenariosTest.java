@@ -29,35 +29,33 @@ class RecordedScenariosTest {
   @TestFactory
   Stream<DynamicNode> theModelAnswersAsTheRecordedMongodDid() {
     return Recording.SCENARIOS.stream()
-        .map(
-            scenario -> {
-              Map<String, String> excuses = excuses(scenario);
-              return excuses.containsKey(ALL)
-                  ? dynamicTest(scenario + " is not covered", () -> {})
-                  : dynamicContainer(scenario, steps(Recording.read(scenario), excuses));
-            });
+        .map(scenario -> {
+          Map<String, String> excuses = excuses(scenario);
+          return excuses.containsKey(ALL)
+              ? dynamicTest(scenario + " is not covered", () -> {})
+              : dynamicContainer(scenario, steps(Recording.read(scenario), excuses));
+        });
   }
 
   private static Stream<DynamicNode> steps(Recording recording, Map<String, String> excuses) {
     Replay replay = new Replay(recording);
     return recording.questions().stream()
-        .map(
-            question ->
-                dynamicTest(
-                    question.toString(),
-                    () -> {
-                      Optional<String> difference = replay.difference(question);
-                      String number = String.valueOf(question.step().number());
-                      String reason = excuses.getOrDefault(number, "");
-                      if (reason.startsWith(EITHER)) {
-                        return;
-                      }
-                      if (!reason.isEmpty()) {
-                        assertThat(difference).as("listed as not covered").isPresent();
-                      } else {
-                        assertThat(difference).isEmpty();
-                      }
-                    }));
+        .map(question ->
+            dynamicTest(
+                question.toString(),
+                () -> {
+                  Optional<String> difference = replay.difference(question);
+                  String number = String.valueOf(question.step().number());
+                  String reason = excuses.getOrDefault(number, "");
+                  if (reason.startsWith(EITHER)) {
+                    return;
+                  }
+                  if (!reason.isEmpty()) {
+                    assertThat(difference).as("listed as not covered").isPresent();
+                  } else {
+                    assertThat(difference).isEmpty();
+                  }
+                }));
   }
 
   private static Map<String, String> excuses(String scenario) {

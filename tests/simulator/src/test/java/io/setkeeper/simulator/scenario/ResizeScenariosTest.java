@@ -102,14 +102,13 @@ class ResizeScenariosTest {
   private boolean areAsWished() {
     return wishes.keySet().stream()
         .filter(ordinal -> !held.contains(ordinal))
-        .allMatch(
-            ordinal -> {
-              Member member = scenario.config().member(Names.host(ordinal)).orElseThrow();
-              MemberSpec wish = wish(ordinal);
-              return member.votes() == wish.votes().orElse(1)
-                  && member.priority() == wish.priority().orElse(1)
-                  && member.hidden() == wish.hidden().orElse(false);
-            });
+        .allMatch(ordinal -> {
+          Member member = scenario.config().member(Names.host(ordinal)).orElseThrow();
+          MemberSpec wish = wish(ordinal);
+          return member.votes() == wish.votes().orElse(1)
+              && member.priority() == wish.priority().orElse(1)
+              && member.hidden() == wish.hidden().orElse(false);
+        });
   }
 
   private void make(ResizeStep step) {

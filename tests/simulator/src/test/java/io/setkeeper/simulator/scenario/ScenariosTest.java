@@ -89,11 +89,10 @@ class ScenariosTest {
 
     assertThat(scenario.initiations()).isEqualTo(1);
     assertThat(scenario.written())
-        .allSatisfy(
-            config ->
-                assertThat(config.members())
-                    .extracting(Member::host)
-                    .isSubsetOf(Names.host(0), Names.host(1), Names.host(2)));
+        .allSatisfy(config ->
+            assertThat(config.members())
+                .extracting(Member::host)
+                .isSubsetOf(Names.host(0), Names.host(1), Names.host(2)));
   }
 
   @Test
@@ -241,12 +240,11 @@ class ScenariosTest {
     List<Member> voters = config.get().voters();
     long living =
         voters.stream()
-            .filter(
-                v ->
-                    IntStream.range(0, 5)
-                        .filter(i -> Names.host(i).equals(v.host()))
-                        .mapToObj(i -> scenario.cluster().nodes().pod(i).flatMap(PodRun::mongod))
-                        .anyMatch(Optional::isPresent))
+            .filter(v ->
+                IntStream.range(0, 5)
+                    .filter(i -> Names.host(i).equals(v.host()))
+                    .mapToObj(i -> scenario.cluster().nodes().pod(i).flatMap(PodRun::mongod))
+                    .anyMatch(Optional::isPresent))
             .count();
     return living > voters.size() / 2;
   }

@@ -88,9 +88,8 @@ class StandbyScenariosTest {
   @Test
   void aMajorityWithoutAnElectableMemberCanBePromoted() {
     createStandby(1);
-    switchUntil(
-        it ->
-            it.voters().stream().filter(east::includes).allMatch(member -> member.priority() == 0));
+    switchUntil(it ->
+        it.voters().stream().filter(east::includes).allMatch(member -> member.priority() == 0));
     pair.pass(100);
 
     west.powerOff();

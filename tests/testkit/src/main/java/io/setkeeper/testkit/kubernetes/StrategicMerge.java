@@ -29,27 +29,24 @@ public final class StrategicMerge {
   }
 
   static ObjectNode merge(ObjectNode object, JsonNode patch) {
-    patch.forEachEntry(
-        (name, value) -> {
-          if (name.startsWith(DELETE_FROM)) {
-            ArrayNode list = object.withArrayProperty(name.substring(DELETE_FROM.length()));
-            value.forEach(it -> list.removeIf(it::equals));
-          } else if (value.isNull()) {
-            object.remove(name);
-          } else if (value.isObject()) {
-            merge(object.withObjectProperty(name), value);
-          } else if (value.valueStream().anyMatch(it -> it.has(DIRECTIVE))) {
-            // Where there is no list yet, Kubernetes takes the directive for an element.
-            boolean exists = object.has(name);
-            object.set(
-                name, value.deepCopy().asArray().removeIf(it -> exists && it.has(DIRECTIVE)));
-          } else if (value.isArray() && KEYS.containsKey(name)) {
-            value.forEach(
-                it -> merge(object.withArrayProperty(name), it, KEYS.getOrDefault(name, "")));
-          } else {
-            object.set(name, value.deepCopy());
-          }
-        });
+    patch.forEachEntry((name, value) -> {
+      if (name.startsWith(DELETE_FROM)) {
+        ArrayNode list = object.withArrayProperty(name.substring(DELETE_FROM.length()));
+        value.forEach(it -> list.removeIf(it::equals));
+      } else if (value.isNull()) {
+        object.remove(name);
+      } else if (value.isObject()) {
+        merge(object.withObjectProperty(name), value);
+      } else if (value.valueStream().anyMatch(it -> it.has(DIRECTIVE))) {
+        // Where there is no list yet, Kubernetes takes the directive for an element.
+        boolean exists = object.has(name);
+        object.set(name, value.deepCopy().asArray().removeIf(it -> exists && it.has(DIRECTIVE)));
+      } else if (value.isArray() && KEYS.containsKey(name)) {
+        value.forEach(it -> merge(object.withArrayProperty(name), it, KEYS.getOrDefault(name, "")));
+      } else {
+        object.set(name, value.deepCopy());
+      }
+    });
     return object;
   }
 

@@ -33,11 +33,8 @@ public record ClusterRollback(List<Part> parts, ClusterHold hold) {
   /** Why the cluster can't go back; empty if it can, or nobody knows. */
   public Optional<StepReason> refusal() {
     return hold.refusal()
-        .or(
-            () ->
-                parts.stream()
-                    .flatMap(it -> it.rollback().refusal(it.state()).stream())
-                    .findFirst());
+        .or(() ->
+            parts.stream().flatMap(it -> it.rollback().refusal(it.state()).stream()).findFirst());
   }
 
   /** Decides what to do next. The last step is always the release, which removes the notes. */

@@ -68,15 +68,14 @@ public record ClusterUpgrade(
 
   private Optional<StepReason> behind(MongoVersion newest, Predicate<MongoVersion> counts) {
     return parts.stream()
-        .flatMap(
-            part ->
-                part
-                    .state()
-                    .versions()
-                    .map(Compatibility::release)
-                    .filter(it -> it.compareTo(newest) < 0 && counts.test(it))
-                    .map(it -> ClusterPlanReason.MIXED_RELEASES.with(part.name(), it, newest))
-                    .stream())
+        .flatMap(part ->
+            part
+                .state()
+                .versions()
+                .map(Compatibility::release)
+                .filter(it -> it.compareTo(newest) < 0 && counts.test(it))
+                .map(it -> ClusterPlanReason.MIXED_RELEASES.with(part.name(), it, newest))
+                .stream())
         .findFirst();
   }
 

@@ -164,14 +164,13 @@ public record Drain(ClusterSnapshot cluster, String statefulSet) {
   /** This shard and the others that are being drained, or that have a request for it. */
   public List<Shard> leaving() {
     return cluster.known().orElseThrow().shards().stream()
-        .filter(
-            shard ->
-                shard.draining()
-                    || cluster
-                        .layout()
-                        .partOf(shard)
-                        .filter(it -> it.orders().drain() || it.name().equals(statefulSet))
-                        .isPresent())
+        .filter(shard ->
+            shard.draining()
+                || cluster
+                    .layout()
+                    .partOf(shard)
+                    .filter(it -> it.orders().drain() || it.name().equals(statefulSet))
+                    .isPresent())
         .toList();
   }
 

@@ -148,11 +148,10 @@ public final class Spread {
       return step(continues ? Change.REPLACE : Change.CANCEL, move);
     }
     return release(state, begun)
-        .orElseGet(
-            () ->
-                replacement.isAbandoned()
-                    ? new Next.Halt<>(SpreadPlanReason.NODE_SILENT.with(move.pod()))
-                    : step(Change.REPLACE, move));
+        .orElseGet(() ->
+            replacement.isAbandoned()
+                ? new Next.Halt<>(SpreadPlanReason.NODE_SILENT.with(move.pod()))
+                : step(Change.REPLACE, move));
   }
 
   private static boolean mayStart(SetState set, SpreadState state, Move move) {
@@ -200,10 +199,9 @@ public final class Spread {
 
   private static boolean hasFailed(List<Placeholder> all, Duration patience) {
     return all.stream()
-        .anyMatch(
-            it ->
-                it.state() == State.FAILED
-                    || (it.state() == State.PENDING && it.age().compareTo(patience) > 0));
+        .anyMatch(it ->
+            it.state() == State.FAILED
+                || (it.state() == State.PENDING && it.age().compareTo(patience) > 0));
   }
 
   private static boolean isHealthy(SetState set) {

@@ -143,21 +143,18 @@ public final class Replace {
         .otherHeld()
         .map(ReplacePlanReason.OTHER_IS_REPLACED::with)
         .or(() -> state.otherSyncing().map(ReplacePlanReason.OTHER_SYNCS::with))
-        .or(
-            () ->
-                state
-                    .unexplainedVoter()
-                    .map(it -> ReplacePlanReason.UNKNOWN_VOTER.with(it.host(), state.pod())))
-        .or(
-            () ->
-                healthy < needed
-                    ? Optional.of(ReplacePlanReason.NO_MAJORITY.with(state.pod(), healthy, needed))
-                    : Optional.empty())
-        .or(
-            () ->
-                state.runsWithoutKubelet()
-                    ? Optional.of(ReplacePlanReason.STILL_RUNS.with(state.pod()))
-                    : Optional.empty());
+        .or(() ->
+            state
+                .unexplainedVoter()
+                .map(it -> ReplacePlanReason.UNKNOWN_VOTER.with(it.host(), state.pod())))
+        .or(() ->
+            healthy < needed
+                ? Optional.of(ReplacePlanReason.NO_MAJORITY.with(state.pod(), healthy, needed))
+                : Optional.empty())
+        .or(() ->
+            state.runsWithoutKubelet()
+                ? Optional.of(ReplacePlanReason.STILL_RUNS.with(state.pod()))
+                : Optional.empty());
   }
 
   private static Optional<StepReason> uncommitted(ReplaceState state) {

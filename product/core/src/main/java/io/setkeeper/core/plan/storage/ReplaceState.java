@@ -168,10 +168,9 @@ public record ReplaceState(
 
   private boolean syncs(Member member) {
     return podOf(member)
-            .filter(
-                it ->
-                    snapshot.mongod(it.name()) instanceof Mongod.Uninitiated
-                        || (it.seed().running() && !member.voting()))
+            .filter(it ->
+                snapshot.mongod(it.name()) instanceof Mongod.Uninitiated
+                    || (it.seed().running() && !member.voting()))
             .isPresent()
         || primary()
             .flatMap(in -> in.peer(member.id()))
@@ -187,9 +186,8 @@ public record ReplaceState(
     return members()
         .filter(member -> member.voting() && ordinalOf(member).isEmpty())
         .filter(member -> !SiteRole.ACTIVE.includes(member))
-        .filter(
-            member ->
-                primary().flatMap(in -> in.peer(member.id())).filter(PeerView::healthy).isEmpty())
+        .filter(member ->
+            primary().flatMap(in -> in.peer(member.id())).filter(PeerView::healthy).isEmpty())
         .findFirst();
   }
 

@@ -18,11 +18,9 @@ class MovesTest {
   /** Each move as its way, kind and pod, the avoided places, and the number of needed ones. */
   private static List<String> moves(String nodes, Scene scene, String... moved) {
     return all(nodes, scene, moved).stream()
-        .map(
-            it ->
-                "%s %s %d %s %d"
-                    .formatted(
-                        it.way(), it.kind(), it.ordinal(), it.avoided().keySet(), it.needed()))
+        .map(it ->
+            "%s %s %d %s %d"
+                .formatted(it.way(), it.kind(), it.ordinal(), it.avoided().keySet(), it.needed()))
         .toList();
   }
 

@@ -62,12 +62,11 @@ class RecreationTest {
 
   @Test
   void fromEveryStateWithSomethingSavedTheStatefulSetIsThereInTheEnd() {
-    Property.enumerate(
-        any -> {
-          State from = any.value(RecreationTest::withSomethingSaved);
+    Property.enumerate(any -> {
+      State from = any.value(RecreationTest::withSomethingSaved);
 
-          assertThat(steps(from)).endsWith(Step.DONE);
-        });
+      assertThat(steps(from)).endsWith(Step.DONE);
+    });
   }
 
   @Test

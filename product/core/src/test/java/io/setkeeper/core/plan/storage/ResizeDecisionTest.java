@@ -31,18 +31,17 @@ class ResizeDecisionTest {
       List<Integer> votes, boolean held, int fileSystemPending, int withoutPvc) {
     List<Member> members =
         IntStream.range(0, votes.size())
-            .mapToObj(
-                i ->
-                    new Member(
-                        i,
-                        new HostPort("db-" + i, 27017),
-                        votes.get(i),
-                        votes.get(i),
-                        false,
-                        0,
-                        false,
-                        false,
-                        Map.of()))
+            .mapToObj(i ->
+                new Member(
+                    i,
+                    new HostPort("db-" + i, 27017),
+                    votes.get(i),
+                    votes.get(i),
+                    false,
+                    0,
+                    false,
+                    false,
+                    Map.of()))
             .toList();
     return new ResizeState(
         members,

@@ -76,19 +76,18 @@ class ResizeTest {
   /** A command that is killed after each step, and called again, makes the same steps. */
   @Test
   void whereverItIsInterruptedTheRestOfThePlanIsLeft() {
-    Property.enumerate(
-        any -> {
-          World now = any.value(ResizeTest::anyWorld);
-          boolean grows = any.flag();
-          List<ResizeStep> left = steps(now, grows);
-          while (!left.isEmpty()) {
-            now = now.after(left.getFirst());
-            List<ResizeStep> next = steps(now, grows);
-            assertThat(next).isEqualTo(left.subList(1, left.size()));
-            left = next;
-          }
-          assertThat(now.isAsWanted()).isTrue();
-        });
+    Property.enumerate(any -> {
+      World now = any.value(ResizeTest::anyWorld);
+      boolean grows = any.flag();
+      List<ResizeStep> left = steps(now, grows);
+      while (!left.isEmpty()) {
+        now = now.after(left.getFirst());
+        List<ResizeStep> next = steps(now, grows);
+        assertThat(next).isEqualTo(left.subList(1, left.size()));
+        left = next;
+      }
+      assertThat(now.isAsWanted()).isTrue();
+    });
   }
 
   private static List<ResizeStep> steps(World now, boolean grows) {

@@ -82,11 +82,10 @@ record CaSecret(Kube kube, Ref ref, SetNames names, Optional<ObservedSecret> sec
 
   /** What keeps the Secret from getting another CA. */
   Optional<StepReason> obstacle() {
-    return secret.flatMap(
-        it ->
-            CertificateSecrets.isCaOf(names, it.object())
-                ? SecretOwner.obstacleToCertificate(it)
-                : Optional.of(RenewalReason.CA_OF_ANOTHER.with(it.name())));
+    return secret.flatMap(it ->
+        CertificateSecrets.isCaOf(names, it.object())
+            ? SecretOwner.obstacleToCertificate(it)
+            : Optional.of(RenewalReason.CA_OF_ANOTHER.with(it.name())));
   }
 
   /** Stores a new CA, unless the Secret has changed since it was read. */

@@ -42,19 +42,18 @@ public final class CertificateOperation {
       Optional<SecretInput> certificate,
       Optional<SecretInput> key,
       Optional<SecretInput> ca) {
-    return new Operation(
-        () -> {
-          target.admit(OperationKind.CERTIFICATE_ROTATION, "rotate certificates");
-          if (certificate.isEmpty() && (ca.isEmpty() || key.isPresent())) {
-            throw new BlockedException(RotationReason.NO_NEW_CERTIFICATE.with());
-          }
-          Rotation rotation = new Rotation(target, target.template());
-          CertificateEntries files = entries(target, rotation.template());
-          CertificateText trusted =
-              ca.map(NewCertificate::authorities).orElseGet(() -> files.read().ca());
-          return procedure(
-              rotation, files, trusted, certificate.map(it -> NewCertificate.of(it, key, trusted)));
-        });
+    return new Operation(() -> {
+      target.admit(OperationKind.CERTIFICATE_ROTATION, "rotate certificates");
+      if (certificate.isEmpty() && (ca.isEmpty() || key.isPresent())) {
+        throw new BlockedException(RotationReason.NO_NEW_CERTIFICATE.with());
+      }
+      Rotation rotation = new Rotation(target, target.template());
+      CertificateEntries files = entries(target, rotation.template());
+      CertificateText trusted =
+          ca.map(NewCertificate::authorities).orElseGet(() -> files.read().ca());
+      return procedure(
+          rotation, files, trusted, certificate.map(it -> NewCertificate.of(it, key, trusted)));
+    });
   }
 
   /**

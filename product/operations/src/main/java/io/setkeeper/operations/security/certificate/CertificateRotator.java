@@ -123,10 +123,8 @@ record CertificateRotator(
     return files.isSeenBySidecar()
         && set.versions().map(Compatibility::release).filter(it -> it.isSince(5, 0)).isPresent()
         && shown
-            .filter(
-                it ->
-                    CertificateCheck.of(it, next, clock.instant())
-                        instanceof CertificateCheck.Renewed)
+            .filter(it ->
+                CertificateCheck.of(it, next, clock.instant()) instanceof CertificateCheck.Renewed)
             .isPresent();
   }
 

@@ -64,10 +64,9 @@ record TlsSecretRepair(
     Optional<ObservedSecret> secret =
         ObservedSecret.find(target.kube(), names.namespace(), names.secret());
     return Optional.of(CaSecret.read(target.kube(), names, names.caSecret()))
-        .filter(
-            it ->
-                it.secret().filter(ca -> CertificateSecrets.isCaOf(names, ca.object())).isPresent()
-                    && it.former().isEmpty())
+        .filter(it ->
+            it.secret().filter(ca -> CertificateSecrets.isCaOf(names, ca.object())).isPresent()
+                && it.former().isEmpty())
         .map(it -> it.authority().issuingFor(target.policy().certificateLifetime()))
         .filter(ca -> secret.filter(it -> isIntact(it, ca)).isEmpty())
         .flatMap(ca -> prepare(target, names, secret, ca));

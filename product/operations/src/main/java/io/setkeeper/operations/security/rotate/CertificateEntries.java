@@ -74,13 +74,10 @@ public record CertificateEntries(
             .value(flags)
             .orElseThrow(() -> new BlockedException(RotationReason.NO_CA_FILE.with()));
     return SecretEntry.ofFile(template.spec(), member.container(), path)
-        .orElseThrow(
-            () ->
-                new BlockedException(
-                    RotationReason.FILE_FROM_ELSEWHERE.with(
-                        path,
-                        member.container().name(),
-                        RotationReason.CERTIFICATE_BY_HAND.with())));
+        .orElseThrow(() ->
+            new BlockedException(
+                RotationReason.FILE_FROM_ELSEWHERE.with(
+                    path, member.container().name(), RotationReason.CERTIFICATE_BY_HAND.with())));
   }
 
   /** Kubernetes never updates a mount with a subPath. */
@@ -94,11 +91,9 @@ public record CertificateEntries(
             .isPresent();
     return isUpdated
         && template.sidecars().stream()
-            .flatMap(
-                sidecar ->
-                    sidecar.variable("MONGO_TLS_CERT").stream()
-                        .flatMap(
-                            path -> SecretEntry.ofFile(template.spec(), sidecar, path).stream()))
+            .flatMap(sidecar ->
+                sidecar.variable("MONGO_TLS_CERT").stream()
+                    .flatMap(path -> SecretEntry.ofFile(template.spec(), sidecar, path).stream()))
             .anyMatch(certificate::equals);
   }
 
@@ -121,12 +116,11 @@ public record CertificateEntries(
     Map<String, Optional<String>> texts = new HashMap<>();
     boolean hasCopy =
         Stream.of(CertificateSecrets.CERTIFICATE, CertificateSecrets.KEY)
-            .allMatch(
-                key ->
-                    secret
-                        .text(key)
-                        .filter(it -> now.certificate().text().contains(it.strip()))
-                        .isPresent());
+            .allMatch(key ->
+                secret
+                    .text(key)
+                    .filter(it -> now.certificate().text().contains(it.strip()))
+                    .isPresent());
     if (hasCopy && !ca.key().equals(CertificateSecrets.CERTIFICATE)) {
       CertificateSecrets.apart(next).forEach((key, text) -> texts.put(key, Optional.of(text)));
     }

@@ -50,10 +50,8 @@ public final class ClusterRotationProgress {
         Meta.annotation(ClusterChange.template(change.config()), Annotations.PASSWORD_MARK);
     List<ShardedCluster.Part> sets =
         change.parts().stream()
-            .filter(
-                it ->
-                    it.role() != ClusterRole.ROUTER
-                        && !PasswordEntry.isNewer(it.statefulSet(), mark))
+            .filter(it ->
+                it.role() != ClusterRole.ROUTER && !PasswordEntry.isNewer(it.statefulSet(), mark))
             .toList();
     return unfinished(
         change.through(
@@ -77,11 +75,10 @@ public final class ClusterRotationProgress {
             change.parts(),
             pod -> cas(pod).equals(cas));
     return Optional.of(progress.noting(ProgressReason.SAME_COMMAND))
-        .filter(
-            it ->
-                !cas.isEmpty()
-                    && !it.steps().isEmpty()
-                    && it.steps().getLast().state() != OperationProgress.State.DONE);
+        .filter(it ->
+            !cas.isEmpty()
+                && !it.steps().isEmpty()
+                && it.steps().getLast().state() != OperationProgress.State.DONE);
   }
 
   private static String cas(JsonNode pod) {

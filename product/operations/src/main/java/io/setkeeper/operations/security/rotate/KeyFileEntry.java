@@ -35,11 +35,10 @@ public record KeyFileEntry(Kube kube, String namespace, SecretEntry entry) {
     String path = member.value("--keyFile").orElseThrow();
     return SecretEntry.ofFile(template.spec(), member.container(), path)
         .map(entry -> new KeyFileEntry(kube, namespace, entry))
-        .orElseThrow(
-            () ->
-                new BlockedException(
-                    RotationReason.KEY_FILE_FROM_ELSEWHERE.with(
-                        path, member.container().name(), RotationReason.KEY_BY_HAND.with())));
+        .orElseThrow(() ->
+            new BlockedException(
+                RotationReason.KEY_FILE_FROM_ELSEWHERE.with(
+                    path, member.container().name(), RotationReason.KEY_BY_HAND.with())));
   }
 
   /**

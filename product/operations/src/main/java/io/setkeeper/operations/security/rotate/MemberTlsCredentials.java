@@ -39,14 +39,13 @@ public record MemberTlsCredentials(
         .filter(mode -> mode.connectsWithTls())
         .flatMap(_ -> CertificateEntries.find(target, template))
         .map(files -> of(given, files, files.read().ca(), Optional.empty(), target.clock()))
-        .orElseGet(
-            () ->
-                new MemberTlsCredentials(
-                    given,
-                    Optional.empty(),
-                    Optional.empty(),
-                    PrivateDirectory.create(),
-                    target.clock()));
+        .orElseGet(() ->
+            new MemberTlsCredentials(
+                given,
+                Optional.empty(),
+                Optional.empty(),
+                PrivateDirectory.create(),
+                target.clock()));
   }
 
   /**

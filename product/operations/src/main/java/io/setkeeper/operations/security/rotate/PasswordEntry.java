@@ -69,13 +69,10 @@ record PasswordEntry(Kube kube, String namespace, SecretEntry entry, String user
   private static String user(Kube kube, String namespace, Container sidecar) {
     return sidecar
         .variable(USER)
-        .or(
-            () ->
-                SecretEntry.ofVariable(sidecar, USER)
-                    .map(
-                        entry ->
-                            ObservedSecret.read(kube, namespace, entry.secret())
-                                .required(entry.key())))
+        .or(() ->
+            SecretEntry.ofVariable(sidecar, USER)
+                .map(entry ->
+                    ObservedSecret.read(kube, namespace, entry.secret()).required(entry.key())))
         .orElseThrow(() -> new BlockedException(RotationReason.NO_USER.with(sidecar.name())));
   }
 

@@ -29,12 +29,11 @@ public record Rotation(OperationTarget target, PodTemplate template) {
    * @param key a key file with the new key; empty for a random one
    */
   public static Operation ofKeyFile(OperationTarget target, Optional<SecretInput> key) {
-    return new Operation(
-        () -> {
-          target.admit(OperationKind.KEY_ROTATION, "rotate key-file");
-          Optional<String> wanted = key.map(SecretInput::asKey);
-          return new Rotation(target, target.template()).toKey(wanted);
-        });
+    return new Operation(() -> {
+      target.admit(OperationKind.KEY_ROTATION, "rotate key-file");
+      Optional<String> wanted = key.map(SecretInput::asKey);
+      return new Rotation(target, target.template()).toKey(wanted);
+    });
   }
 
   /**
@@ -43,12 +42,11 @@ public record Rotation(OperationTarget target, PodTemplate template) {
    * @param password the new one; empty for a random one
    */
   public static Operation ofPassword(OperationTarget target, Optional<SecretInput> password) {
-    return new Operation(
-        () -> {
-          target.admit(OperationKind.PASSWORD_ROTATION, "rotate password");
-          Optional<String> wanted = password.map(SecretInput::asPassword);
-          return new Rotation(target, target.template()).toPassword(wanted);
-        });
+    return new Operation(() -> {
+      target.admit(OperationKind.PASSWORD_ROTATION, "rotate password");
+      Optional<String> wanted = password.map(SecretInput::asPassword);
+      return new Rotation(target, target.template()).toPassword(wanted);
+    });
   }
 
   private SetProcedure toKey(Optional<String> wanted) {

@@ -92,11 +92,10 @@ public final class RotationClient implements RotationMembers {
   @Override
   public List<StepReason> afterwards() {
     return outside.stream()
-        .map(
-            it ->
-                ClusterReason.NEW_NAMES.with(
-                    it.name(),
-                    it.podObjects().stream().map(Json::name).collect(Collectors.joining(" "))))
+        .map(it ->
+            ClusterReason.NEW_NAMES.with(
+                it.name(),
+                it.podObjects().stream().map(Json::name).collect(Collectors.joining(" "))))
         .toList();
   }
 
@@ -125,9 +124,8 @@ public final class RotationClient implements RotationMembers {
   private static Outcome changePassword(SetClient client, ObservedSet set, Credentials next) {
     return set.snapshot()
         .selfPod()
-        .flatMap(
-            primary ->
-                client.send(primary, (mongods, at) -> answer(mongods.changePassword(at, next))))
+        .flatMap(primary ->
+            client.send(primary, (mongods, at) -> answer(mongods.changePassword(at, next))))
         .orElseGet(() -> new Outcome.Unknown(""));
   }
 

@@ -85,10 +85,9 @@ public final class RotationProcedure<R, S> implements SetProcedure {
             .sorted(
                 Comparator.<Part<R>, Boolean>comparing(it -> !rotator.hasBegun(it.now(), it.set()))
                     .thenComparing(it -> left(it).isEmpty())
-                    .thenComparing(
-                        it ->
-                            !rotator.hasBegun(it.now(), it.set())
-                                || it.set().forPlan().rollOut().isEmpty()))
+                    .thenComparing(it ->
+                        !rotator.hasBegun(it.now(), it.set())
+                            || it.set().forPlan().rollOut().isEmpty()))
             .findFirst()
             .orElseThrow();
     return rotator.start(first.now(), first.set());
@@ -222,10 +221,9 @@ public final class RotationProcedure<R, S> implements SetProcedure {
                         .toList())
                 .flatMap(List::stream),
             rotator.entries().stream()
-                .map(
-                    it ->
-                        RotationReason.UPDATE_SECRET.with(
-                            it.key(), it.secret(), commands.secret(it.secret(), it.key()))))
+                .map(it ->
+                    RotationReason.UPDATE_SECRET.with(
+                        it.key(), it.secret(), commands.secret(it.secret(), it.key()))))
         .toList();
   }
 

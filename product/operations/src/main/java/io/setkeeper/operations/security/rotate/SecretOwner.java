@@ -59,10 +59,9 @@ public final class SecretOwner {
   public static Optional<StepReason> obstacle(ObservedSecret secret, StepReason byHand) {
     return of(secret.object())
         .map(owner -> RotationReason.SECRET_OWNED.with(owner, secret.name(), byHand))
-        .or(
-            () ->
-                Optional.of(RotationReason.SECRET_IMMUTABLE.with(secret.name()))
-                    .filter(_ -> Fields.flag(secret.object(), "immutable")));
+        .or(() ->
+            Optional.of(RotationReason.SECRET_IMMUTABLE.with(secret.name()))
+                .filter(_ -> Fields.flag(secret.object(), "immutable")));
   }
 
   /** The same for a Secret with a certificate or a CA. */

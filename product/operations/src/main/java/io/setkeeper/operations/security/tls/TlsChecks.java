@@ -100,11 +100,10 @@ record TlsChecks(TlsGoal goal, List<String> faults, boolean sparesClients) {
             .toList();
     return Fields.objects(template.spec(), "volumes").stream()
         .filter(volume -> Json.text(volume, "name").equals(PodTls.VOLUME))
-        .anyMatch(
-            volume ->
-                !ours.contains(
-                    ActiveTlsSecret.ofVolume(volume)
-                        .map(ActiveTlsSecret::issued)
-                        .orElse(Json.text(volume, "secret", "secretName"))));
+        .anyMatch(volume ->
+            !ours.contains(
+                ActiveTlsSecret.ofVolume(volume)
+                    .map(ActiveTlsSecret::issued)
+                    .orElse(Json.text(volume, "secret", "secretName"))));
   }
 }

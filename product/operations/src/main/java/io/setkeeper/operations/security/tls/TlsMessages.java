@@ -54,11 +54,10 @@ record TlsMessages(Optional<TlsSecret> secret, boolean anyClient, boolean hasBac
   /** The same in mongod's config file. */
   String section(TlsMode mode) {
     List<String> entries = new ArrayList<>(List.of("mode: " + mode));
-    secret.ifPresent(
-        files -> {
-          entries.add("certificateKeyFile: " + SERVER_DIRECTORY + "/" + files.certificate());
-          entries.add("CAFile: " + SERVER_DIRECTORY + "/" + files.ca());
-        });
+    secret.ifPresent(files -> {
+      entries.add("certificateKeyFile: " + SERVER_DIRECTORY + "/" + files.certificate());
+      entries.add("CAFile: " + SERVER_DIRECTORY + "/" + files.ca());
+    });
     if (anyClient) {
       entries.add("allowConnectionsWithoutCertificates: true");
     }
@@ -74,11 +73,10 @@ record TlsMessages(Optional<TlsSecret> secret, boolean anyClient, boolean hasBac
   StepReason variables(TlsUse use) {
     return use.sidecars()
         ? secret
-            .map(
-                files ->
-                    TlsReason.VARIABLES.with(
-                        CLIENT_DIRECTORY + "/" + files.ca(),
-                        CLIENT_DIRECTORY + "/" + files.certificate()))
+            .map(files ->
+                TlsReason.VARIABLES.with(
+                    CLIENT_DIRECTORY + "/" + files.ca(),
+                    CLIENT_DIRECTORY + "/" + files.certificate()))
             .orElse(TlsReason.PRESENT_VARIABLES.with())
         : TlsReason.NO_VARIABLES.with();
   }
@@ -86,10 +84,9 @@ record TlsMessages(Optional<TlsSecret> secret, boolean anyClient, boolean hasBac
   /** The volume, and where the containers mount it. */
   StepReason volume() {
     return secret
-        .map(
-            files ->
-                TlsReason.VOLUME.with(
-                    PodTls.VOLUME, files.name(), SERVER_DIRECTORY, clients(), CLIENT_DIRECTORY))
+        .map(files ->
+            TlsReason.VOLUME.with(
+                PodTls.VOLUME, files.name(), SERVER_DIRECTORY, clients(), CLIENT_DIRECTORY))
         .orElse(TlsReason.PRESENT_VOLUMES.with());
   }
 }

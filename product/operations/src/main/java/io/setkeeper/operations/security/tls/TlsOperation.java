@@ -116,13 +116,12 @@ public final class TlsOperation {
     List<String> faults =
         content
             .filter(_ -> goal.mode() != TlsMode.DISABLED)
-            .map(
-                files ->
-                    MemberCertificate.faults(
-                        files.certificate(),
-                        files.ca(),
-                        target.set().hostNames(),
-                        target.clock().instant()))
+            .map(files ->
+                MemberCertificate.faults(
+                    files.certificate(),
+                    files.ca(),
+                    target.set().hostNames(),
+                    target.clock().instant()))
             .orElse(List.of());
     TlsClient clients = TlsClient.open(target, content);
     boolean isRequired = goal.mode() == TlsMode.REQUIRE || now.use().mode() == TlsMode.REQUIRE;

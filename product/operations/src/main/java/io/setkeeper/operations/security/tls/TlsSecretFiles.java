@@ -31,11 +31,9 @@ record TlsSecretFiles(CertificateText certificate, CertificateText ca) {
   static TlsSecretFiles read(Kube kube, String namespace, TlsSecret secret) {
     ObjectNode object =
         kube.find(Ref.to(Kind.SECRET, namespace, secret.name()))
-            .orElseThrow(
-                () ->
-                    new BlockedException(
-                        TlsReason.NO_SECRET.with(
-                            secret.name(), secret.certificate(), secret.ca())));
+            .orElseThrow(() ->
+                new BlockedException(
+                    TlsReason.NO_SECRET.with(secret.name(), secret.certificate(), secret.ca())));
     Map<String, String> files = Fields.strings(object, "data");
     return new TlsSecretFiles(
         text(secret, files, secret.certificate()), text(secret, files, secret.ca()));

@@ -80,11 +80,10 @@ public final class UserPasswordProcedure implements SetProcedure {
    * The operation that a request asks for. A sharded cluster's config servers declare its users.
    */
   public static Operation of(OperationTarget target, UserPasswordRequest request) {
-    return new Operation(
-        () -> {
-          target.admit(OperationKind.USER_PASSWORD_ROTATION, "rotate password");
-          return new UserPasswordProcedure(target, request);
-        });
+    return new Operation(() -> {
+      target.admit(OperationKind.USER_PASSWORD_ROTATION, "rotate password");
+      return new UserPasswordProcedure(target, request);
+    });
   }
 
   @Override
@@ -330,9 +329,8 @@ public final class UserPasswordProcedure implements SetProcedure {
       }
       recent
           .orElse(Map.of())
-          .forEach(
-              (user, hosts) ->
-                  credentials.computeIfAbsent(user, _ -> new HashSet<>()).addAll(hosts));
+          .forEach((user, hosts) ->
+              credentials.computeIfAbsent(user, _ -> new HashSet<>()).addAll(hosts));
     }
 
     private static Optional<List<ClientConnection>> connections(Mongods mongods, HostPort at) {

@@ -66,11 +66,10 @@ record UserSecret(ObservedSecret secret, Declaration.User user) {
     try {
       ObservedSecret secret =
           ObservedSecret.find(target.kube(), target.set().namespace(), name)
-              .orElseThrow(
-                  () ->
-                      new UnusableManifest(
-                          "Secret %s does not exist".formatted(name),
-                          "Create it (docs/security/users.md)"));
+              .orElseThrow(() ->
+                  new UnusableManifest(
+                      "Secret %s does not exist".formatted(name),
+                      "Create it (docs/security/users.md)"));
       return new UserSecret(secret, Declarations.user(secret.object()));
     } catch (UnusableManifest e) {
       throw new BlockedException(UserPasswordReason.BAD_SECRET.with(e.what(), e.remedy()));

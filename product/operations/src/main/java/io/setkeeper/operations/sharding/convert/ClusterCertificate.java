@@ -60,17 +60,14 @@ record ClusterCertificate(
         : Optional.of(
             extension
                 .managedAs()
-                .map(
-                    it ->
-                        ConversionReason.MANAGED_CERTIFICATE.with(
-                            extension.secret(), wildcards, it))
-                .orElseGet(
-                    () ->
-                        extension
-                            .missingCa()
-                            .map(ConversionReason.NO_CA::with)
-                            .orElse(
-                                ConversionReason.FOREIGN_CERTIFICATE.with(
-                                    extension.secret(), wildcards))));
+                .map(it ->
+                    ConversionReason.MANAGED_CERTIFICATE.with(extension.secret(), wildcards, it))
+                .orElseGet(() ->
+                    extension
+                        .missingCa()
+                        .map(ConversionReason.NO_CA::with)
+                        .orElse(
+                            ConversionReason.FOREIGN_CERTIFICATE.with(
+                                extension.secret(), wildcards))));
   }
 }

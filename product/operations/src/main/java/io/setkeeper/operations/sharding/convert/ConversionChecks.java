@@ -92,13 +92,12 @@ record ConversionChecks(ObservedSet set, PodTemplate template) {
   Optional<StepReason> otherRelease(List<String> versions) {
     return set.versions()
         .map(Compatibility::release)
-        .flatMap(
-            own ->
-                versions.stream()
-                    .flatMap(it -> MongoVersion.parse(it).stream())
-                    .filter(it -> !it.equals(own))
-                    .findFirst()
-                    .map(it -> ConversionReason.OTHER_RELEASE.with(own, it, set.image())));
+        .flatMap(own ->
+            versions.stream()
+                .flatMap(it -> MongoVersion.parse(it).stream())
+                .filter(it -> !it.equals(own))
+                .findFirst()
+                .map(it -> ConversionReason.OTHER_RELEASE.with(own, it, set.image())));
   }
 
   private Stream<String> hosts(Predicate<Member> which) {

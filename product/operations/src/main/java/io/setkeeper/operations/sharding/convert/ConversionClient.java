@@ -98,10 +98,9 @@ final class ConversionClient implements AutoCloseable {
       return Optional.of(ConversionReason.AWAIT_AUTH.with());
     }
     return ask(ShardCommands::globals)
-        .map(
-            wanted ->
-                failure(ask(config, it -> Optional.of(it.copyPrincipals(wanted, sidecar))))
-                    .or(() -> tell(it -> it.copyConcerns(wanted))))
+        .map(wanted ->
+            failure(ask(config, it -> Optional.of(it.copyPrincipals(wanted, sidecar))))
+                .or(() -> tell(it -> it.copyConcerns(wanted))))
         .orElse(Optional.of(ConversionReason.USERS_UNREADABLE.with()));
   }
 

@@ -88,11 +88,10 @@ record ConversionManifests(
     Stream<String> own =
         new ClusterPolicies(set, template.member().orElseThrow(), policies)
             .of(statefulSet).stream()
-                .map(
-                    it ->
-                        "---\n# Derived from the NetworkPolicies of the converted set.\n"
-                            + Yaml.block(it)
-                            + "\n");
+                .map(it ->
+                    "---\n# Derived from the NetworkPolicies of the converted set.\n"
+                        + Yaml.block(it)
+                        + "\n");
     Stream<String> others =
         ParsedFile.of(usual.name(), usual.text()).objects().stream()
             .filter(it -> !it.kind().equals("NetworkPolicy"))

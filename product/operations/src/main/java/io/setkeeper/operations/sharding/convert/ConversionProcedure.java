@@ -56,11 +56,10 @@ public final class ConversionProcedure implements SetProcedure {
   }
 
   public static Operation of(OperationTarget target, ConversionRequest request) {
-    return new Operation(
-        () -> {
-          OperationGuard.of(target).admit(OperationKind.CONVERSION, "shard");
-          return new ConversionProcedure(target, request);
-        });
+    return new Operation(() -> {
+      OperationGuard.of(target).admit(OperationKind.CONVERSION, "shard");
+      return new ConversionProcedure(target, request);
+    });
   }
 
   @Override
@@ -86,11 +85,10 @@ public final class ConversionProcedure implements SetProcedure {
         cluster
             .map(it -> it.routing().wantedRouters())
             .or(request::routers)
-            .or(
-                () ->
-                    set.annotation(Annotations.CONVERSION)
-                        .filter(it -> it.matches("[1-9][0-9]?"))
-                        .map(Integer::valueOf))
+            .or(() ->
+                set.annotation(Annotations.CONVERSION)
+                    .filter(it -> it.matches("[1-9][0-9]?"))
+                    .map(Integer::valueOf))
             .orElse(ClusterParts.ROUTERS);
     if (request.routers().orElse(routers) != routers) {
       throw new BlockedException(ConversionReason.OTHER_ROUTERS.with(routers));

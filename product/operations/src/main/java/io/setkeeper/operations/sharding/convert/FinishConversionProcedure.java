@@ -153,16 +153,13 @@ public final class FinishConversionProcedure implements SetProcedure {
 
   private List<String> named(List<ClientConnection> connections, Map<String, String> pods) {
     return connections.stream()
-        .filter(
-            it ->
-                !it.isSetkeepers()
-                    && !ignored.contains(
-                        it.application().isEmpty() ? it.driver() : it.application()))
-        .map(
-            it ->
-                pods.containsKey(it.host())
-                    ? "pod/%s at %s".formatted(pods.get(it.host()), it.client())
-                    : it.client())
+        .filter(it ->
+            !it.isSetkeepers()
+                && !ignored.contains(it.application().isEmpty() ? it.driver() : it.application()))
+        .map(it ->
+            pods.containsKey(it.host())
+                ? "pod/%s at %s".formatted(pods.get(it.host()), it.client())
+                : it.client())
         .toList();
   }
 
@@ -182,10 +179,9 @@ public final class FinishConversionProcedure implements SetProcedure {
         .config()
         .flatMap(config -> client.ask(config, ShardCommands::globals))
         .flatMap(theirs -> client.ask(ShardCommands::globals).map(own -> own.missingIn(theirs)))
-        .flatMap(
-            missing ->
-                ConversionChecks.named(
-                    ConversionReason.ONLY_ON_SHARD, missing.stream().map(Principal::described)))
+        .flatMap(missing ->
+            ConversionChecks.named(
+                ConversionReason.ONLY_ON_SHARD, missing.stream().map(Principal::described)))
         .ifPresent(notes::add);
     if (target.set().requiresAuth()) {
       notes.add(ConversionReason.FORMER_USERS.with());

@@ -46,11 +46,10 @@ record ObservedConversion(
       case GIVE_ROLE -> wanted.template().role().isPresent() && set.view().cluster().isPresent();
       case ADMIT ->
           cluster
-              .filter(
-                  it ->
-                      !it.routing()
-                          .hold()
-                          .equals(Optional.of(ConversionManifests.hold(set.view().name()))))
+              .filter(it ->
+                  !it.routing()
+                      .hold()
+                      .equals(Optional.of(ConversionManifests.hold(set.view().name()))))
               .isPresent();
       case MOVE_USERS -> isDone(ConversionStep.GIVE_ROLE) && !isDone(ConversionStep.BEGIN);
     };
@@ -64,11 +63,10 @@ record ObservedConversion(
   /** The versions of the config servers and routers that answer. */
   List<String> versionsOfParts() {
     return cluster.stream()
-        .flatMap(
-            it ->
-                Stream.concat(
-                    configStatus().mongodb().versions().stream(),
-                    it.routers().stream().flatMap(router -> router.version().stream())))
+        .flatMap(it ->
+            Stream.concat(
+                configStatus().mongodb().versions().stream(),
+                it.routers().stream().flatMap(router -> router.version().stream())))
         .toList();
   }
 
@@ -87,11 +85,10 @@ record ObservedConversion(
       return fault.or(() -> Optional.of(config().name() + ": " + configStatus().obstacle()));
     }
     return routing.servingRouters() < routing.wantedRouters()
-        ? fault.or(
-            () ->
-                Optional.of(
-                    "%d of %d routers answer"
-                        .formatted(routing.servingRouters(), routing.wantedRouters())))
+        ? fault.or(() ->
+            Optional.of(
+                "%d of %d routers answer"
+                    .formatted(routing.servingRouters(), routing.wantedRouters())))
         : Optional.empty();
   }
 

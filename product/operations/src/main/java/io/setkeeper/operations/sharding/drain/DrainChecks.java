@@ -62,10 +62,9 @@ record DrainChecks(
           .flatMap(drain::neededRoom)
           .ifPresentOrElse(
               all ->
-                  all.forEach(
-                      (name, bytes) ->
-                          room(drain.cluster().layout().part(name).orElseThrow(), bytes)
-                              .ifPresent(found::add)),
+                  all.forEach((name, bytes) ->
+                      room(drain.cluster().layout().part(name).orElseThrow(), bytes)
+                          .ifPresent(found::add)),
               () -> found.add(DrainReason.SIZES_UNKNOWN.with()));
     }
     return new Findings(found, warnings);

@@ -75,33 +75,27 @@ public final class DrainProcedure implements SetProcedure {
   /** The operation for the target, which is a shard of this cluster. */
   public static Operation of(
       OperationTarget target, ShardedCluster cluster, DrainRequest request, RescueOptions options) {
-    return new Operation(
-        () -> {
-          // The coordinator continues a drain that has begun, with or without this command.
-          if (target
-              .kube()
-              .find(target.set().ref())
-              .filter(DrainProcedure::isRequested)
-              .isEmpty()) {
-            OperationGuard.of(target).admit(OperationKind.DRAIN, "drain shard");
-          }
-          return new DrainProcedure(target, cluster, request, options);
-        });
+    return new Operation(() -> {
+      // The coordinator continues a drain that has begun, with or without this command.
+      if (target.kube().find(target.set().ref()).filter(DrainProcedure::isRequested).isEmpty()) {
+        OperationGuard.of(target).admit(OperationKind.DRAIN, "drain shard");
+      }
+      return new DrainProcedure(target, cluster, request, options);
+    });
   }
 
   /** The drain that a set's StatefulSet orders. Only the routers know how far it has come. */
   public static Optional<OperationProgress> inProgress(ObservedSet set) {
     return Optional.of(set.statefulSet())
         .filter(DrainProcedure::isRequested)
-        .map(
-            _ ->
-                OperationProgress.of(
-                        OperationKind.DRAIN,
-                        DrainReason.IN_PROGRESS.with(),
-                        List.of(DrainReason.MOVE.with(), DrainReason.DELETION.with()),
-                        0,
-                        false)
-                    .continuedBy("drain shard"));
+        .map(_ ->
+            OperationProgress.of(
+                    OperationKind.DRAIN,
+                    DrainReason.IN_PROGRESS.with(),
+                    List.of(DrainReason.MOVE.with(), DrainReason.DELETION.with()),
+                    0,
+                    false)
+                .continuedBy("drain shard"));
   }
 
   private static boolean isRequested(JsonNode statefulSet) {
@@ -232,10 +226,9 @@ public final class DrainProcedure implements SetProcedure {
 
   private Optional<Duration> cleanupDelay(ClusterPart shard) {
     return shard.pods().stream()
-        .flatMap(
-            pod ->
-                send(shard.name(), pod, (mongods, at) -> mongods.shard(at).orphanCleanupDelay())
-                    .stream())
+        .flatMap(pod ->
+            send(shard.name(), pod, (mongods, at) -> mongods.shard(at).orphanCleanupDelay())
+                .stream())
         .max(Comparator.naturalOrder());
   }
 
@@ -300,11 +293,10 @@ public final class DrainProcedure implements SetProcedure {
     lines.add(DrainReason.REMOVED.with(cluster.toString()));
     lines.add(
         ChartValues.release(set.statefulSet())
-            .map(
-                it ->
-                    ordinal.isPresent()
-                        ? DrainReason.DELETE_BY_HELM.with(it, ordinal.getAsInt())
-                        : DrainReason.KEEP_RELEASE.with(it))
+            .map(it ->
+                ordinal.isPresent()
+                    ? DrainReason.DELETE_BY_HELM.with(it, ordinal.getAsInt())
+                    : DrainReason.KEEP_RELEASE.with(it))
             .orElse(DrainReason.DELETE.with()));
     lines.add(
         DrainReason.DELETE_DATA.with(

@@ -47,13 +47,12 @@ record FencedSite(List<JsonNode> pvcs, ObservedSet set) {
   /** Where the two sites' histories part; none if no member knows. */
   OpTime promotedAt() {
     return set.snapshot().mongods().values().stream()
-        .flatMap(
-            it ->
-                switch (it) {
-                  case Mongod.InSet in -> Stream.of(in.config());
-                  case Mongod.Removed removed -> removed.config().stream();
-                  case Mongod.Uninitiated _, Mongod.Unknown _ -> Stream.<ReplicaSetConfig>empty();
-                })
+        .flatMap(it ->
+            switch (it) {
+              case Mongod.InSet in -> Stream.of(in.config());
+              case Mongod.Removed removed -> removed.config().stream();
+              case Mongod.Uninitiated _, Mongod.Unknown _ -> Stream.<ReplicaSetConfig>empty();
+            })
         .map(StandbyPromotion::promotedAt)
         .max(Comparator.naturalOrder())
         .orElse(OpTime.NONE);
@@ -97,12 +96,11 @@ record FencedSite(List<JsonNode> pvcs, ObservedSet set) {
   /** Whether an interrupted deletion may continue, because the active site still has a primary. */
   boolean seesActiveSite() {
     return pods()
-        .anyMatch(
-            it ->
-                reachesActiveSite(it)
-                    || (mongod(it.ordinal()) instanceof Mongod.InSet in
-                        && in.primary().filter(SiteRole.ACTIVE::includes).isPresent()
-                        && mayHaveOldConfig(it).isEmpty()));
+        .anyMatch(it ->
+            reachesActiveSite(it)
+                || (mongod(it.ordinal()) instanceof Mongod.InSet in
+                    && in.primary().filter(SiteRole.ACTIVE::includes).isPresent()
+                    && mayHaveOldConfig(it).isEmpty()));
   }
 
   /** The last decision of a sidecar that has stopped does not count. */

@@ -101,12 +101,11 @@ public final class RejoinProcedure implements Procedure<FencedSite> {
    */
   public static Operation of(
       OperationTarget target, RescueOptions options, Predicate<StepReason> confirms) {
-    return new Operation(
-        () -> {
-          OperationGuard.of(target).admitRestarts();
-          return new RejoinProcedure(
-              target, new Live(target.openAsUser(target.access())), options, confirms);
-        });
+    return new Operation(() -> {
+      OperationGuard.of(target).admitRestarts();
+      return new RejoinProcedure(
+          target, new Live(target.openAsUser(target.access())), options, confirms);
+    });
   }
 
   @Override
@@ -143,12 +142,11 @@ public final class RejoinProcedure implements Procedure<FencedSite> {
 
   private static void check(FencedSite site) {
     site.obstacle()
-        .ifPresent(
-            it -> {
-              throw it.code() == RejoinReason.NOT_FENCED || it.code() == ReplaceReason.NO_PVCS
-                  ? new BlockedException(it)
-                  : BlockedException.unhealthy(it);
-            });
+        .ifPresent(it -> {
+          throw it.code() == RejoinReason.NOT_FENCED || it.code() == ReplaceReason.NO_PVCS
+              ? new BlockedException(it)
+              : BlockedException.unhealthy(it);
+        });
   }
 
   @Override
@@ -279,20 +277,17 @@ public final class RejoinProcedure implements Procedure<FencedSite> {
         return new StepResult.Waiting(
             client
                 .initialSync(pod)
-                .map(
-                    it ->
-                        RejoinReason.SYNCING.with(
-                            pod.name(), (int) (100 * it.fraction()), Quantity.of(it.totalBytes())))
+                .map(it ->
+                    RejoinReason.SYNCING.with(
+                        pod.name(), (int) (100 * it.fraction()), Quantity.of(it.totalBytes())))
                 .orElse(VolumeReason.SYNCING.with(pod.name())),
             true);
       }
     }
     if (!set.status().healthy()) {
       return InitialSync.seeding(set)
-          .orElseGet(
-              () ->
-                  new StepResult.Waiting(
-                      RollOutReason.SET_NOT_HEALTHY.with(set.status().obstacle())));
+          .orElseGet(() ->
+              new StepResult.Waiting(RollOutReason.SET_NOT_HEALTHY.with(set.status().obstacle())));
     }
     target.patches().annotate(set, AnnotationPatch.remove(Annotations.REJOIN));
     return new StepResult.Done(

@@ -76,9 +76,8 @@ public record MemberReader(Kube kube, String namespace) {
   Optional<String> missingClass(MemberObjects member) {
     return member.set().view().claimTemplates().stream()
         .flatMap(template -> PvcStorageClasses.of(template).stream())
-        .filter(
-            name ->
-                !name.isEmpty() && ask(Kind.STORAGE_CLASS, name, Optional::isEmpty).orElse(false))
+        .filter(name ->
+            !name.isEmpty() && ask(Kind.STORAGE_CLASS, name, Optional::isEmpty).orElse(false))
         .findFirst();
   }
 

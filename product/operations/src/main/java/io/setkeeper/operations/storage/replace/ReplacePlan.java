@@ -101,11 +101,10 @@ record ReplacePlan(
     notes.addAll(VolumeRescue.unknown(member.set(), List.of(member.name())));
     sync.flatMap(it -> it.seed().note()).ifPresent(notes::add);
     sync.filter(it -> it.seed().time().isEmpty())
-        .ifPresent(
-            it ->
-                notes.add(
-                    ReplaceReason.SYNC_ESTIMATE.with(
-                        member.name(), Quantity.of(it.data().bytes()), it.time())));
+        .ifPresent(it ->
+            notes.add(
+                ReplaceReason.SYNC_ESTIMATE.with(
+                    member.name(), Quantity.of(it.data().bytes()), it.time())));
     for (String node : member.node().stream().toList()) {
       if (state.isKubeletSilent() || member.seemsCutOff()) {
         notes.add(ReplaceReason.NODE_MAY_RUN.with(node));
@@ -131,14 +130,13 @@ record ReplacePlan(
         .filter(it -> !it.equals(Json.text(template, "spec", field)))
         .ifPresent(it -> Json.with(patch, "spec").put(field, it));
     Meta.labels(pvc)
-        .forEach(
-            (key, value) -> {
-              if (!value.equals(Meta.labels(template).get(key))
-                  && !member.set().view().selector().containsKey(key)
-                  && !key.contains(Annotations.PREFIX)) {
-                Json.with(patch, "metadata", "labels").put(key, value);
-              }
-            });
+        .forEach((key, value) -> {
+          if (!value.equals(Meta.labels(template).get(key))
+              && !member.set().view().selector().containsKey(key)
+              && !key.contains(Annotations.PREFIX)) {
+            Json.with(patch, "metadata", "labels").put(key, value);
+          }
+        });
     return Optional.of(
             ReplaceReason.ATTRIBUTES_LOST.with(Json.name(pvc), ShellWord.of(patch.toString())))
         .filter(_ -> !patch.isEmpty());

@@ -73,17 +73,16 @@ public final class ReplaceProcedure implements SetProcedure {
   /** The operation that gives a member new volumes. */
   public static Operation of(
       OperationTarget target, ReplaceRequest request, RescueOptions options) {
-    return new Operation(
-        () -> {
-          OperationGuard.of(target).admitReplacement(request.ordinal());
-          return new ReplaceProcedure(
-              ReplaceClient.of(target.openAsUser(target.access())),
-              target.patches(),
-              target.clock(),
-              request,
-              VolumeRescue.of(target, options),
-              target.runtime().isLocal());
-        });
+    return new Operation(() -> {
+      OperationGuard.of(target).admitReplacement(request.ordinal());
+      return new ReplaceProcedure(
+          ReplaceClient.of(target.openAsUser(target.access())),
+          target.patches(),
+          target.clock(),
+          request,
+          VolumeRescue.of(target, options),
+          target.runtime().isLocal());
+    });
   }
 
   @Override

@@ -56,11 +56,10 @@ public record VolumeRenewal(Kube kube, String namespace) {
       Optional<JsonNode> stuck = member.pod().filter(_ -> state.isAbandoned());
       stuck.ifPresent(deletion::forceDelete);
       String node = member.node().orElse("");
-      return stuck.map(
-          _ ->
-              new StepResult.Applied(
-                  ReplaceReason.FORCE_DELETING.with(member.name(), node),
-                  List.of(ReplaceReason.NODE_MAY_RUN.with(node))));
+      return stuck.map(_ ->
+          new StepResult.Applied(
+              ReplaceReason.FORCE_DELETING.with(member.name(), node),
+              List.of(ReplaceReason.NODE_MAY_RUN.with(node))));
     }
     if (state.withoutPvc().compareTo(Resize.NEW_PVC) > 0) {
       deletion.delete(List.of(), member.name());

@@ -56,12 +56,11 @@ record RollbackFiles(JsonNode pod, MemberRollbacks member, RolledBackWrites last
         .container()
         .map(it -> Stream.of(it, "backup"))
         .orElseGet(() -> new PodObject(pod).allStatuses().stream().map(it -> Json.text(it, "name")))
-        .filter(
-            name ->
-                new PodObject(pod)
-                    .status(name)
-                    .filter(it -> Json.has(it, "state", "running"))
-                    .isPresent())
+        .filter(name ->
+            new PodObject(pod)
+                .status(name)
+                .filter(it -> Json.has(it, "state", "running"))
+                .isPresent())
         .toList();
   }
 

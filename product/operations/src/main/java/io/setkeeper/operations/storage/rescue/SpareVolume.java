@@ -51,10 +51,8 @@ public record SpareVolume(
     SaveDirectory directory = options.directory().orElseGet(SaveDirectory::current);
     lastRollback()
         .filter(it -> !Files.isDirectory(directory.path().resolve(pod + RollbackFiles.suffix(it))))
-        .map(
-            it ->
-                RescueReason.SPARE_NOT_SAVED.with(
-                    Json.name(pvc), directory.path(), it.sentence(pod)))
+        .map(it ->
+            RescueReason.SPARE_NOT_SAVED.with(Json.name(pvc), directory.path(), it.sentence(pod)))
         .ifPresent(losses::add);
     Optional.ofNullable(annotations.get(Annotations.ARCHIVED_UNTIL))
         .filter(it -> it.matches("\\d{1,12}"))

@@ -66,13 +66,12 @@ public record UnarchivedOplog(
     return holders.stream()
         .map(it -> applied(set, it))
         .max(Long::compare)
-        .map(
-            written ->
-                new UnarchivedOplog(
-                    Instant.ofEpochSecond(end),
-                    written,
-                    holders.stream().map(Pod::name).toList(),
-                    hasStopped(set)));
+        .map(written ->
+            new UnarchivedOplog(
+                Instant.ofEpochSecond(end),
+                written,
+                holders.stream().map(Pod::name).toList(),
+                hasStopped(set)));
   }
 
   static boolean hasStopped(ObservedSet set) {

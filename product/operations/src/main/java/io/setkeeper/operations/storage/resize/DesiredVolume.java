@@ -54,13 +54,12 @@ record DesiredVolume(String template, Quantity size, Optional<String> storageCla
   void writeInto(ObjectNode statefulSet) {
     ObjectNode pvc = in(statefulSet).orElseThrow();
     Json.with(pvc, "spec", "resources", "requests").put("storage", size.text());
-    storageClass.ifPresent(
-        name -> {
-          Json.with(pvc, "spec").put("storageClassName", name);
-          if (Json.has(pvc, "metadata", "annotations", WellKnownKeys.BETA_STORAGE_CLASS)) {
-            Json.with(pvc, "metadata", "annotations").remove(WellKnownKeys.BETA_STORAGE_CLASS);
-          }
-        });
+    storageClass.ifPresent(name -> {
+      Json.with(pvc, "spec").put("storageClassName", name);
+      if (Json.has(pvc, "metadata", "annotations", WellKnownKeys.BETA_STORAGE_CLASS)) {
+        Json.with(pvc, "metadata", "annotations").remove(WellKnownKeys.BETA_STORAGE_CLASS);
+      }
+    });
   }
 
   /** The claim template in a StatefulSet. */

@@ -33,12 +33,11 @@ record MemberVolumes(ObservedSet set, DesiredVolume wanted, Map<String, JsonNode
    */
   List<Resize.Volume> growing() {
     return set.ordinals()
-        .mapToObj(
-            it ->
-                volume(
-                    it,
-                    pvc(it).stream().allMatch(wanted::isReachedBy),
-                    VoteHold.isOn(set, it) && !hasCondemnedPvc(it)))
+        .mapToObj(it ->
+            volume(
+                it,
+                pvc(it).stream().allMatch(wanted::isReachedBy),
+                VoteHold.isOn(set, it) && !hasCondemnedPvc(it)))
         .toList();
   }
 
@@ -53,12 +52,11 @@ record MemberVolumes(ObservedSet set, DesiredVolume wanted, Map<String, JsonNode
   List<Resize.Volume> renewing(Predicate<JsonNode> isNew) {
     Predicate<JsonNode> stays = pvc -> isNew.test(pvc) && !Json.terminating(pvc);
     return set.ordinals()
-        .mapToObj(
-            it ->
-                volume(
-                    it,
-                    pvc(it).stream().allMatch(stays) && !hasCondemnedPvc(it),
-                    VoteHold.isOn(set, it)))
+        .mapToObj(it ->
+            volume(
+                it,
+                pvc(it).stream().allMatch(stays) && !hasCondemnedPvc(it),
+                VoteHold.isOn(set, it)))
         .toList();
   }
 

@@ -34,10 +34,9 @@ public record PvcExpansion(JsonNode pvc) {
         use,
         MaintenanceAnnotations.time(Meta.annotation(pvc, MaintenanceAnnotations.EXPANDED_AT)),
         MemberVolumes.fileSystemPendingSince(pvc)
-            .filter(
-                since ->
-                    pod.filter(it -> !Json.terminating(it) && Meta.created(it).isBefore(since))
-                        .isPresent()));
+            .filter(since ->
+                pod.filter(it -> !Json.terminating(it) && Meta.created(it).isBefore(since))
+                    .isPresent()));
   }
 
   /**

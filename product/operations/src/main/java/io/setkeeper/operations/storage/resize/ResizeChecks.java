@@ -106,16 +106,14 @@ record ResizeChecks(
         .filter(it -> it.arbiterOnly() && !volumes.set().isStandby())
         .findFirst()
         .map(arbiter -> VolumeReason.HAS_ARBITER.with(arbiter.host()))
-        .or(
-            () ->
-                state.replicas().stream()
-                    .filter(replica -> replica.member().isEmpty())
-                    .findFirst()
-                    .map(replica -> VolumeReason.NOT_IN_CONFIG.with(replica.pod())))
-        .or(
-            () ->
-                state.tooFewVoters(
-                    it -> VoteHold.isOn(volumes.set(), it.ordinal()) || volumes.set().isStandby()))
+        .or(() ->
+            state.replicas().stream()
+                .filter(replica -> replica.member().isEmpty())
+                .findFirst()
+                .map(replica -> VolumeReason.NOT_IN_CONFIG.with(replica.pod())))
+        .or(() ->
+            state.tooFewVoters(
+                it -> VoteHold.isOn(volumes.set(), it.ordinal()) || volumes.set().isStandby()))
         .or(() -> state.noSuccessor(this::isStillToMove))
         .or(() -> ConfigOnlySettings.obstacle(volumes));
   }

@@ -62,16 +62,14 @@ public final class ResizeProcedure implements SetProcedure {
 
   /** The operation that gives the members the requested volumes. */
   public static Operation of(OperationTarget target, ResizeRequest request, RescueOptions options) {
-    return new Operation(
-        () -> {
-          if (request.recreate()) {
-            OperationGuard.of(target)
-                .admit(OperationKind.VOLUME_REPLACEMENT, "resize --new-volumes");
-          } else {
-            OperationGuard.of(target).admit(OperationKind.VOLUME_EXPANSION, "resize");
-          }
-          return new ResizeProcedure(target, request, options);
-        });
+    return new Operation(() -> {
+      if (request.recreate()) {
+        OperationGuard.of(target).admit(OperationKind.VOLUME_REPLACEMENT, "resize --new-volumes");
+      } else {
+        OperationGuard.of(target).admit(OperationKind.VOLUME_EXPANSION, "resize");
+      }
+      return new ResizeProcedure(target, request, options);
+    });
   }
 
   @Override

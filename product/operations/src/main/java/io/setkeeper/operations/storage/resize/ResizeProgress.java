@@ -31,13 +31,12 @@ public final class ResizeProgress {
     Map<String, JsonNode> byName = pvcs.stream().collect(Collectors.toMap(Json::name, it -> it));
     List<MemberVolumes> all =
         set.view().claimTemplates().stream()
-            .map(
-                it ->
-                    new MemberVolumes(
-                        set,
-                        new DesiredVolume(
-                            Json.name(it), DesiredVolume.requested(it), PvcStorageClasses.of(it)),
-                        byName))
+            .map(it ->
+                new MemberVolumes(
+                    set,
+                    new DesiredVolume(
+                        Json.name(it), DesiredVolume.requested(it), PvcStorageClasses.of(it)),
+                    byName))
             .toList();
     return Stream.<Function<MemberVolumes, Optional<OperationProgress>>>of(
             ResizeProgress::renewal, ResizeProgress::growth, ResizeProgress::unequal)
@@ -90,46 +89,43 @@ public final class ResizeProgress {
 
   private static Optional<OperationProgress> growth(MemberVolumes volumes) {
     return volumes.ofPods().stream()
-        .filter(
-            it ->
-                Json.has(it, "status", "capacity")
-                    && DesiredVolume.capacity(it).compareTo(DesiredVolume.requested(it)) < 0)
+        .filter(it ->
+            Json.has(it, "status", "capacity")
+                && DesiredVolume.capacity(it).compareTo(DesiredVolume.requested(it)) < 0)
         .map(DesiredVolume::requested)
         .max(Comparator.naturalOrder())
-        .map(
-            size -> {
-              String template = volumes.wanted().template();
-              List<Resize.Volume> all =
-                  new MemberVolumes(
-                          volumes.set(),
-                          new DesiredVolume(template, size, Optional.empty()),
-                          volumes.pvcs())
-                      .growing();
-              List<StepReason> steps =
-                  Stream.concat(
-                          all.stream()
-                              .sorted(Comparator.comparing(it -> !it.fits()))
-                              .map(it -> ProgressReason.GROW.with(volumes.pod(it.ordinal()))),
-                          Stream.of(ProgressReason.REPLACE_STATEFUL_SET.with()))
-                      .toList();
-              return OperationProgress.of(
-                      OperationKind.VOLUME_EXPANSION,
-                      ProgressReason.GROWTH.with(size),
-                      steps,
-                      (int) all.stream().filter(Resize.Volume::fits).count(),
-                      true)
-                  .continuedBy("resize", "--storage", size.text(), "--claim", template);
-            });
+        .map(size -> {
+          String template = volumes.wanted().template();
+          List<Resize.Volume> all =
+              new MemberVolumes(
+                      volumes.set(),
+                      new DesiredVolume(template, size, Optional.empty()),
+                      volumes.pvcs())
+                  .growing();
+          List<StepReason> steps =
+              Stream.concat(
+                      all.stream()
+                          .sorted(Comparator.comparing(it -> !it.fits()))
+                          .map(it -> ProgressReason.GROW.with(volumes.pod(it.ordinal()))),
+                      Stream.of(ProgressReason.REPLACE_STATEFUL_SET.with()))
+                  .toList();
+          return OperationProgress.of(
+                  OperationKind.VOLUME_EXPANSION,
+                  ProgressReason.GROWTH.with(size),
+                  steps,
+                  (int) all.stream().filter(Resize.Volume::fits).count(),
+                  true)
+              .continuedBy("resize", "--storage", size.text(), "--claim", template);
+        });
   }
 
   private static Optional<OperationProgress> unequal(MemberVolumes volumes) {
     List<StepReason> kinds =
         volumes.ofPods().stream()
             .filter(it -> Json.has(it, "status", "capacity"))
-            .map(
-                it ->
-                    new DesiredVolume("", DesiredVolume.requested(it), PvcStorageClasses.of(it))
-                        .asFact())
+            .map(it ->
+                new DesiredVolume("", DesiredVolume.requested(it), PvcStorageClasses.of(it))
+                    .asFact())
             .distinct()
             .toList();
     return kinds.size() > 1

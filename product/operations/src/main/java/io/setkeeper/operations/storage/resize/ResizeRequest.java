@@ -68,10 +68,9 @@ public record ResizeRequest(
   public static Quantity parseSize(String text) {
     return Quantity.parse(text)
         .filter(size -> size.bytes() > 0)
-        .orElseThrow(
-            () ->
-                new CommandException(
-                    "--storage %s is not a size".formatted(text),
-                    "Write it as in a manifest, such as 200Gi or 1Ti"));
+        .orElseThrow(() ->
+            new CommandException(
+                "--storage %s is not a size".formatted(text),
+                "Write it as in a manifest, such as 200Gi or 1Ti"));
   }
 }

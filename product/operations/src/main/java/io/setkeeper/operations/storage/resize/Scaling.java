@@ -163,10 +163,9 @@ public record Scaling(
   /** What the change costs the set: see {@link SideEffects}. */
   public List<String> sideEffects(RuntimeTarget runtime) {
     return MongoSet.of(current).stream()
-        .flatMap(
-            set ->
-                SideEffects.ofScaling(current, scaled(), situation).stream()
-                    .map(it -> "Note: " + new Wording(runtime, set).of(it)))
+        .flatMap(set ->
+            SideEffects.ofScaling(current, scaled(), situation).stream()
+                .map(it -> "Note: " + new Wording(runtime, set).of(it)))
         .toList();
   }
 

@@ -40,10 +40,9 @@ final class StatefulSetOwners {
 
   private static Optional<StepReason> operator(JsonNode statefulSet) {
     return Meta.controller(statefulSet)
-        .map(
-            owner ->
-                VolumeReason.OWNED_BY_OPERATOR.with(
-                    Json.text(owner, "kind"), Json.text(owner, "name")));
+        .map(owner ->
+            VolumeReason.OWNED_BY_OPERATOR.with(
+                Json.text(owner, "kind"), Json.text(owner, "name")));
   }
 
   private static Optional<StepReason> argo(JsonNode statefulSet, StepReason request) {
@@ -60,13 +59,12 @@ final class StatefulSetOwners {
         .filter(_ -> !isOff)
         .filter(by -> labels.containsKey(by + FLUX + "name"))
         .findFirst()
-        .map(
-            by ->
-                VolumeReason.KEPT_BY_FLUX.with(
-                    by.equals("helm") ? "helmrelease" : "kustomization",
-                    labels.getOrDefault(by + FLUX + "name", ""),
-                    labels.getOrDefault(by + FLUX + "namespace", "flux-system"),
-                    request));
+        .map(by ->
+            VolumeReason.KEPT_BY_FLUX.with(
+                by.equals("helm") ? "helmrelease" : "kustomization",
+                labels.getOrDefault(by + FLUX + "name", ""),
+                labels.getOrDefault(by + FLUX + "namespace", "flux-system"),
+                request));
   }
 
   private static Optional<StepReason> finalizer(JsonNode statefulSet) {

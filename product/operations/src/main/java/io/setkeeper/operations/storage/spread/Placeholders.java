@@ -47,13 +47,12 @@ record Placeholders(Kube kube, Ref statefulSet, boolean isAutomatic) {
 
   List<Placeholder> read(Instant now) {
     return pods().stream()
-        .map(
-            pod -> {
-              Duration age = Duration.between(Meta.created(pod), now);
-              Optional<Move> move =
-                  RecordedMove.move(Meta.annotation(pod, Annotations.PLACEHOLDER_FOR));
-              return new Placeholder(move, role(pod), state(new PodObject(pod), age), age);
-            })
+        .map(pod -> {
+          Duration age = Duration.between(Meta.created(pod), now);
+          Optional<Move> move =
+              RecordedMove.move(Meta.annotation(pod, Annotations.PLACEHOLDER_FOR));
+          return new Placeholder(move, role(pod), state(new PodObject(pod), age), age);
+        })
         .toList();
   }
 
@@ -161,15 +160,13 @@ record Placeholders(Kube kube, Ref statefulSet, boolean isAutomatic) {
             .map(it -> Meta.labels(it).get(WellKnownKeys.ZONE));
     Stream<String> others =
         nodes.stream()
-            .filter(
-                it ->
-                    zone.isPresent() && zone.get().equals(Meta.labels(it).get(WellKnownKeys.ZONE)))
+            .filter(it ->
+                zone.isPresent() && zone.get().equals(Meta.labels(it).get(WellKnownKeys.ZONE)))
             .filter(it -> Fields.matches(wanted, Meta.labels(it)))
-            .filter(
-                it ->
-                    Fields.objects(it, "status", "conditions").stream()
-                        .filter(condition -> Json.text(condition, "type").equals("Ready"))
-                        .allMatch(ready -> Json.text(ready, "status").equals("True")))
+            .filter(it ->
+                Fields.objects(it, "status", "conditions").stream()
+                    .filter(condition -> Json.text(condition, "type").equals("Ready"))
+                    .allMatch(ready -> Json.text(ready, "status").equals("True")))
             .map(Json::name);
     return Stream.concat(Stream.of(own), others).distinct();
   }

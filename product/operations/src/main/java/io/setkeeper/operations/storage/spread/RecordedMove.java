@@ -101,14 +101,12 @@ public record RecordedMove(Move move, Instant begunAt, boolean isAutomatic) {
   /** The pods that {@code maintain} has moved recently. */
   static Set<String> movedRecently(ObservedSet set, Instant now) {
     return set.ordinals()
-        .filter(
-            ordinal ->
-                set.annotation(MOVED_AT + ordinal)
-                    .flatMap(
-                        it ->
-                            it.equals(FAILED) ? Optional.of(now) : MaintenanceAnnotations.time(it))
-                    .filter(now.minus(QUIET)::isBefore)
-                    .isPresent())
+        .filter(ordinal ->
+            set.annotation(MOVED_AT + ordinal)
+                .flatMap(
+                    it -> it.equals(FAILED) ? Optional.of(now) : MaintenanceAnnotations.time(it))
+                .filter(now.minus(QUIET)::isBefore)
+                .isPresent())
         .mapToObj(set::podName)
         .collect(Collectors.toSet());
   }

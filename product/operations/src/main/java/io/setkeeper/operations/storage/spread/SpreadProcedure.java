@@ -90,19 +90,18 @@ public final class SpreadProcedure implements SetProcedure {
    * @param isAutomatic whether {@code maintain} runs it. Then it is no failure if nothing can move.
    */
   public static Operation of(OperationTarget target, boolean isAutomatic, RescueOptions options) {
-    return new Operation(
-        () -> {
-          if (target.runtime().isLocal()) {
-            throw new BlockedException(SpreadReason.ONE_MACHINE.with());
-          }
-          OperationGuard.of(target).admit(OperationKind.MEMBER_REPLACEMENT, "spread");
-          return new SpreadProcedure(
-              ReplaceClient.of(target.openAsUser(target.access())),
-              target.patches(),
-              target.clock(),
-              isAutomatic,
-              VolumeRescue.of(target, options));
-        });
+    return new Operation(() -> {
+      if (target.runtime().isLocal()) {
+        throw new BlockedException(SpreadReason.ONE_MACHINE.with());
+      }
+      OperationGuard.of(target).admit(OperationKind.MEMBER_REPLACEMENT, "spread");
+      return new SpreadProcedure(
+          ReplaceClient.of(target.openAsUser(target.access())),
+          target.patches(),
+          target.clock(),
+          isAutomatic,
+          VolumeRescue.of(target, options));
+    });
   }
 
   @Override

@@ -103,13 +103,12 @@ class RenewalTest {
   /** Each call is killed after one change. */
   private void runInPieces(RotatingMembers objects, boolean newCa) {
     Stream<StepResult> results =
-        Stream.generate(
-            () -> {
-              try (Operation operation = new Operation(() -> call(objects, newCa))) {
-                assertThat(operation.step()).isInstanceOf(StepResult.Begun.class);
-                return operation.step();
-              }
-            });
+        Stream.generate(() -> {
+          try (Operation operation = new Operation(() -> call(objects, newCa))) {
+            assertThat(operation.step()).isInstanceOf(StepResult.Begun.class);
+            return operation.step();
+          }
+        });
     assertThat(results.limit(10).anyMatch(StepResult.Done.class::isInstance)).isTrue();
   }
 

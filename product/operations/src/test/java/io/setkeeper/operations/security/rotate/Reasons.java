@@ -21,10 +21,9 @@ public final class Reasons {
   /** The codes of the changes that were made. */
   public static Stream<StepReason.Code> applied(List<StepResult> results) {
     return results.stream()
-        .flatMap(
-            it ->
-                it instanceof StepResult.Applied applied
-                    ? Stream.of(applied.what().code())
-                    : Stream.empty());
+        .flatMap(it ->
+            it instanceof StepResult.Applied applied
+                ? Stream.of(applied.what().code())
+                : Stream.empty());
   }
 }

@@ -45,20 +45,16 @@ public final class RotatingMembers implements RotationMembers {
   public RotatingMembers(ProcedureFixture fixture, Map<String, String> texts) {
     set = new FakeSet(fixture, "db", 1);
     readByMongod = texts;
-    texts.forEach(
-        (key, text) ->
-            Json.with(secret, "data")
-                .put(
-                    key,
-                    Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8))));
+    texts.forEach((key, text) ->
+        Json.with(secret, "data")
+            .put(key, Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8))));
     Json.with(secret, "metadata").put("resourceVersion", "7");
     fixture.objects().put(SECRET, secret);
     fixture.objects().after("PATCH " + SECRET, _ -> history.add(texts().toString()));
-    set.afterPatch(
-        _ -> {
-          history.add("pods");
-          readByMongod = texts();
-        });
+    set.afterPatch(_ -> {
+      history.add("pods");
+      readByMongod = texts();
+    });
   }
 
   /** The entries of the certificate and its CA in that Secret. */
@@ -106,10 +102,8 @@ public final class RotatingMembers implements RotationMembers {
   public Map<String, String> texts() {
     Map<String, String> texts = new TreeMap<>();
     Fields.strings(secret, "data")
-        .forEach(
-            (key, base64) ->
-                texts.put(
-                    key, new String(Base64.getDecoder().decode(base64), StandardCharsets.UTF_8)));
+        .forEach((key, base64) ->
+            texts.put(key, new String(Base64.getDecoder().decode(base64), StandardCharsets.UTF_8)));
     return texts;
   }
 

@@ -362,7 +362,8 @@ class TlsProcedureTest {
             "GET /api/v1/namespaces/shop/secrets/app",
             """
             {"metadata": {"name": "app"}, "stringData": {"username": "a", "password": "p", "database": "shop",
-             "roles": "read", "connectionOptions": "tls=false"}}""");
+             "roles": "read", "connectionOptions": "tls=false"}}\
+            """);
     assertThat(change(TlsMode.PREFER)).asString().contains("USERS_KEEP_TLS");
 
     assertThat(change(TlsMode.REQUIRE))

@@ -29,20 +29,20 @@ class ConversionManifestsTest {
   private final ObjectNode set =
       yaml(
           """
-      apiVersion: apps/v1
-      kind: StatefulSet
-      metadata: {name: db, namespace: shop, resourceVersion: "7", annotations: {setkeeper.io/users: app}}
-      spec:
-        serviceName: db
-        replicas: 3
-        selector: {matchLabels: {role: mongo}}
-        template:
-          metadata: {labels: {role: mongo}}
+          apiVersion: apps/v1
+          kind: StatefulSet
+          metadata: {name: db, namespace: shop, resourceVersion: "7", annotations: {setkeeper.io/users: app}}
           spec:
-            containers:
-            - {name: mongo, image: "mongo:8.0", command: [mongod, --replSet, rs0, --bind_ip_all], ports: [{name: db, containerPort: 27017}]}
-            - {name: keeper, image: setkeeper/keeper}
-      """);
+            serviceName: db
+            replicas: 3
+            selector: {matchLabels: {role: mongo}}
+            template:
+              metadata: {labels: {role: mongo}}
+              spec:
+                containers:
+                - {name: mongo, image: "mongo:8.0", command: [mongod, --replSet, rs0, --bind_ip_all], ports: [{name: db, containerPort: 27017}]}
+                - {name: keeper, image: setkeeper/keeper}
+          """);
 
   private static ObjectNode yaml(String text) {
     return (ObjectNode) ParsedFile.of("", text).trees().getFirst().deepCopy();
@@ -94,15 +94,15 @@ class ConversionManifestsTest {
         cluster(
             yaml(
                 """
-        apiVersion: networking.k8s.io/v1
-        kind: NetworkPolicy
-        metadata: {name: strict}
-        spec:
-          podSelector: {matchExpressions: [{key: role, operator: Exists}]}
-          policyTypes: [Ingress, Egress]
-          ingress: [{from: [{podSelector: {matchLabels: {app: billing}}}], ports: [{port: db}]}]
-          egress: [{ports: [{port: 53}]}]
-        """));
+                apiVersion: networking.k8s.io/v1
+                kind: NetworkPolicy
+                metadata: {name: strict}
+                spec:
+                  podSelector: {matchExpressions: [{key: role, operator: Exists}]}
+                  policyTypes: [Ingress, Egress]
+                  ingress: [{from: [{podSelector: {matchLabels: {app: billing}}}], ports: [{port: db}]}]
+                  egress: [{ports: [{port: 53}]}]
+                """));
 
     assertThat(object(cluster, "NetworkPolicy", "db-router").at("/spec/ingress"))
         .singleElement()

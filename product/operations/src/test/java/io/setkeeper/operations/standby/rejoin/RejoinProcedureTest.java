@@ -104,13 +104,9 @@ class RejoinProcedureTest {
         fixture.target(FakeSet.described("db", "rs0", 3, "data"), InstantSource.system());
 
     assertThat(
-            new Operation(
-                    () ->
-                        new RejoinProcedure(
-                            target,
-                            new Members(),
-                            RescueOptions.savingTo(directory, false),
-                            answer))
+            new Operation(() ->
+                new RejoinProcedure(
+                    target, new Members(), RescueOptions.savingTo(directory, false), answer))
                 .step())
         .asString()
         .contains("PAST_DATA_LOST{delay=PT1H, pod=db-2}", "STREAMS_ON_MEMBER");
@@ -249,9 +245,8 @@ class RejoinProcedureTest {
     ObjectNode dead = set.pod(2);
     fixture
         .controller()
-        .holding(
-            it ->
-                it.equals("db-2") && fixture.objects().list(ProcedureFixture.PODS).contains(dead));
+        .holding(it ->
+            it.equals("db-2") && fixture.objects().list(ProcedureFixture.PODS).contains(dead));
 
     assertThat(run()).contains("[data-db-2] may have later writes", "Force-deleting the pod db-2");
     assertThat(retained()).containsExactly("pv-1", "pv-2");
@@ -308,22 +303,20 @@ class RejoinProcedureTest {
     Wording words = new Wording(fixture.runtime(), described);
     OperationTarget target = fixture.target(described, InstantSource.fixed(Instant.EPOCH));
     return ProcedureFixture.results(
-            new Operation(
-                () ->
-                    new RejoinProcedure(
-                        target, new Members(), RescueOptions.savingTo(directory, false), answer)))
+            new Operation(() ->
+                new RejoinProcedure(
+                    target, new Members(), RescueOptions.savingTo(directory, false), answer)))
         .stream()
-        .flatMap(
-            result ->
-                switch (result) {
-                  case StepResult.Begun it -> it.notes().stream().map(words::of);
-                  case StepResult.Running it -> it.log().stream().map(words::of);
-                  case StepResult.Done it -> it.summary().stream().map(words::of);
-                  case StepResult.Applied it -> Stream.of(words.of(it.what()));
-                  case StepResult.Waiting it -> Stream.of(words.of(it.what()));
-                  case StepResult.Blocked it ->
-                      Stream.of(words.of(it.why()), words.refusal(it).remedy());
-                })
+        .flatMap(result ->
+            switch (result) {
+              case StepResult.Begun it -> it.notes().stream().map(words::of);
+              case StepResult.Running it -> it.log().stream().map(words::of);
+              case StepResult.Done it -> it.summary().stream().map(words::of);
+              case StepResult.Applied it -> Stream.of(words.of(it.what()));
+              case StepResult.Waiting it -> Stream.of(words.of(it.what()));
+              case StepResult.Blocked it ->
+                  Stream.of(words.of(it.why()), words.refusal(it).remedy());
+            })
         .collect(Collectors.joining("\n"));
   }
 
@@ -337,13 +330,12 @@ class RejoinProcedureTest {
 
   private List<Integer> oldVolumes() {
     return Stream.of(0, 1, 2, 3)
-        .filter(
-            i ->
-                fixture
-                    .objects()
-                    .find(PVCS + "data-db-" + i)
-                    .filter(it -> Json.has(it, "spec", "volumeName"))
-                    .isPresent())
+        .filter(i ->
+            fixture
+                .objects()
+                .find(PVCS + "data-db-" + i)
+                .filter(it -> Json.has(it, "spec", "volumeName"))
+                .isPresent())
         .toList();
   }
 

@@ -199,10 +199,9 @@ class VolumeRescueTest {
     Map<String, Mongod> mongods = new HashMap<>();
     oplogStarts
         .keySet()
-        .forEach(
-            it ->
-                mongods.put(
-                    it, FakeSet.mongod(it.charAt(3) - '0', MemberState.SECONDARY, members, peers)));
+        .forEach(it ->
+            mongods.put(
+                it, FakeSet.mongod(it.charAt(3) - '0', MemberState.SECONDARY, members, peers)));
     ObservedSet seen =
         set.read(
             FakeSet.NO_MEMBERS

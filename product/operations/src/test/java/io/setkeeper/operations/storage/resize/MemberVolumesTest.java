@@ -26,8 +26,9 @@ class MemberVolumesTest {
   private static final JsonNode GROWN =
       Json.parse(
           """
-      {"spec": {"resources": {"requests": {"storage": "200Gi"}}},
-       "status": {"conditions": [{"type": "FileSystemResizePending", "lastTransitionTime": "2026-01-01T11:58:00Z"}]}}""");
+          {"spec": {"resources": {"requests": {"storage": "200Gi"}}},
+           "status": {"conditions": [{"type": "FileSystemResizePending", "lastTransitionTime": "2026-01-01T11:58:00Z"}]}}\
+          """);
 
   private static ResizeState.Replica replica(
       String phase, String created, Map<String, JsonNode> pvcs) {
@@ -35,7 +36,8 @@ class MemberVolumesTest {
     JsonNode pod =
         Json.parse(
             """
-        {"metadata": {"name": "db-0", "creationTimestamp": "2026-01-01T%s:00Z"}, "status": {"phase": "%s"}}"""
+            {"metadata": {"name": "db-0", "creationTimestamp": "2026-01-01T%s:00Z"}, "status": {"phase": "%s"}}\
+            """
                 .formatted(created, phase));
     return new MemberVolumes(
             new ObservedSet(

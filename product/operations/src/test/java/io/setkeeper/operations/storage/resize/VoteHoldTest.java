@@ -24,9 +24,8 @@ class VoteHoldTest {
     ObjectNode next = annotations.deepCopy();
     change
         .values()
-        .forEach(
-            (name, value) ->
-                value.ifPresentOrElse(text -> next.put(name, text), () -> next.remove(name)));
+        .forEach((name, value) ->
+            value.ifPresentOrElse(text -> next.put(name, text), () -> next.remove(name)));
     return next;
   }
 

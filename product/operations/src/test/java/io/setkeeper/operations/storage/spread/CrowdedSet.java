@@ -98,13 +98,12 @@ final class CrowdedSet implements ReplaceClient {
     members.set(2, members.get(2).with(votes ? 1 : 0, votes ? 1 : 0));
     List<PeerView> peers =
         members.stream()
-            .map(
-                it ->
-                    PeerView.of(
-                        it.id(),
-                        it.id() == 0 ? MemberState.PRIMARY : MemberState.SECONDARY,
-                        true,
-                        OpTime.NONE))
+            .map(it ->
+                PeerView.of(
+                    it.id(),
+                    it.id() == 0 ? MemberState.PRIMARY : MemberState.SECONDARY,
+                    true,
+                    OpTime.NONE))
             .toList();
     Map<String, Mongod> mongods = new HashMap<>();
     peers.forEach(

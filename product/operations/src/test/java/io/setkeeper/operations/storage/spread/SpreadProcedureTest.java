@@ -164,15 +164,13 @@ class SpreadProcedureTest {
             "{\"statefulset.kubernetes.io/pod-name\":\"db-2\"}",
             "{\"spread.setkeeper.io/trial-of\":\"db\"}");
     assertThat(set.created)
-        .allSatisfy(
-            it -> {
-              assertThat(Meta.labels(it)).doesNotContainKey("app");
-              assertThat(set.read().view().owns(it)).isFalse();
-              assertThat(it.toString())
-                  .contains(
-                      "\"automountServiceAccountToken\":false", "\"activeDeadlineSeconds\":900")
-                  .doesNotContain("volumeMounts", "mongod");
-            });
+        .allSatisfy(it -> {
+          assertThat(Meta.labels(it)).doesNotContainKey("app");
+          assertThat(set.read().view().owns(it)).isFalse();
+          assertThat(it.toString())
+              .contains("\"automountServiceAccountToken\":false", "\"activeDeadlineSeconds\":900")
+              .doesNotContain("volumeMounts", "mongod");
+        });
   }
 
   @ParameterizedTest
@@ -414,15 +412,14 @@ class SpreadProcedureTest {
   }
 
   private Operation operation() {
-    return new Operation(
-        () ->
-            new SpreadProcedure(
-                set,
-                fixture.patches(),
-                () -> set.now,
-                isAutomatic,
-                new VolumeRescue(
-                    fixture.kube(), "shop", true, RescueOptions.savingTo(directory, false))));
+    return new Operation(() ->
+        new SpreadProcedure(
+            set,
+            fixture.patches(),
+            () -> set.now,
+            isAutomatic,
+            new VolumeRescue(
+                fixture.kube(), "shop", true, RescueOptions.savingTo(directory, false))));
   }
 
   private List<StepResult> run() {

@@ -322,12 +322,11 @@ final class Conditions {
   IndexNeed need(List<KeyField> order, boolean mayStopEarly) {
     boolean isSortable =
         order.stream()
-            .allMatch(
-                it ->
-                    !isContained
-                        && it.direction() != 0
-                        && isIndexable(it.name())
-                        && arrays.stream().noneMatch(array -> isWithin(it.name(), array)));
+            .allMatch(it ->
+                !isContained
+                    && it.direction() != 0
+                    && isIndexable(it.name())
+                    && arrays.stream().noneMatch(array -> isWithin(it.name(), array)));
     List<KeyField> sort =
         order.stream().filter(it -> isSortable && fields.get(it.name()) != Kind.EQUALITY).toList();
     List<String> names =

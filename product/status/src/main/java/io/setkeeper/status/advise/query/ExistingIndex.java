@@ -60,13 +60,12 @@ public record ExistingIndex(
   public record KeyField(String name, int direction) {
     static List<KeyField> of(JsonNode key) {
       return key.propertyStream()
-          .map(
-              it ->
-                  new KeyField(
-                      it.getKey(),
-                      it.getValue().isString() || it.getKey().endsWith("$**")
-                          ? 0
-                          : it.getValue().asDouble(1) < 0 ? -1 : 1))
+          .map(it ->
+              new KeyField(
+                  it.getKey(),
+                  it.getValue().isString() || it.getKey().endsWith("$**")
+                      ? 0
+                      : it.getValue().asDouble(1) < 0 ? -1 : 1))
           .toList();
     }
 

@@ -133,10 +133,9 @@ public final class IndexAdvisor {
         key = key.stream().map(it -> new KeyField(it.name(), -it.direction())).toList();
       }
       if (isTaken()) {
-        members.forEach(
-            it ->
-                withoutIndex.add(
-                    new NoIndex(it.shape(), NoIndex.Cause.UNKNOWN, Optional.empty(), false)));
+        members.forEach(it ->
+            withoutIndex.add(
+                new NoIndex(it.shape(), NoIndex.Cause.UNKNOWN, Optional.empty(), false)));
         return Optional.empty();
       }
       List<String> notes = new ArrayList<>();

@@ -256,16 +256,15 @@ final class ShapeAdvisor {
     // A collection scan means that no index began with one of the fields then.
     Optional<ExistingIndex> found =
         find(collection, collation, it -> whole.isServedBy(it) || need.isServedBy(it))
-            .or(
-                () ->
-                    find(
-                        collection,
-                        collation,
-                        it ->
-                            isCollectionScan()
-                                && !it.isHidden()
-                                && need.bounds(it)
-                                && (scan.branches().size() > 1 || isNewer(it))));
+            .or(() ->
+                find(
+                    collection,
+                    collation,
+                    it ->
+                        isCollectionScan()
+                            && !it.isHidden()
+                            && need.bounds(it)
+                            && (scan.branches().size() > 1 || isNewer(it))));
     if (found.isEmpty()) {
       boolean isQualified = need.equals(whole) || scan.distinct().isPresent();
       want(

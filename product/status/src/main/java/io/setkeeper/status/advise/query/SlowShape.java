@@ -57,12 +57,9 @@ public record SlowShape(
 
   SlowShape plus(SlowShape other) {
     Map<String, SlowTotals> all = new TreeMap<>(plans);
-    other.plans.forEach(
-        (plan, totals) ->
-            all.merge(
-                all.size() < MAX_PLANS || all.containsKey(plan) ? plan : "",
-                totals,
-                SlowTotals::plus));
+    other.plans.forEach((plan, totals) ->
+        all.merge(
+            all.size() < MAX_PLANS || all.containsKey(plan) ? plan : "", totals, SlowTotals::plus));
     return new SlowShape(
         query,
         union(applications, other.applications, MAX_APPLICATIONS),

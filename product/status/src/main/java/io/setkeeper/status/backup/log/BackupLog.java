@@ -87,11 +87,10 @@ public final class BackupLog {
     Optional<StoredCluster> cluster = meant.cluster();
     List<StoredSet> sets =
         cluster
-            .map(
-                it ->
-                    meant.all().stream()
-                        .filter(set -> !set.name().equals(it.backups().config()))
-                        .toList())
+            .map(it ->
+                meant.all().stream()
+                    .filter(set -> !set.name().equals(it.backups().config()))
+                    .toList())
             .orElseGet(() -> List.of(meant.one()));
     String options =
         " --from %s%s -n %s%s"
@@ -149,13 +148,12 @@ public final class BackupLog {
     ArrayNode searched = json.put("omitted", omitted).putArray("searched");
     coverage.stream()
         .flatMap(it -> it.periodsSince(filter.query().since()).stream())
-        .forEach(
-            it ->
-                searched
-                    .addObject()
-                    .put("statefulSet", it.statefulSet())
-                    .put("from", it.from().getEpochSecond())
-                    .put("to", it.to().getEpochSecond()));
+        .forEach(it ->
+            searched
+                .addObject()
+                .put("statefulSet", it.statefulSet())
+                .put("from", it.from().getEpochSecond())
+                .put("to", it.to().getEpochSecond()));
     errors().forEach(json.putArray("errors")::add);
     return json;
   }
@@ -183,11 +181,10 @@ public final class BackupLog {
         Coverage its = new Coverage(shard.name(), events::add);
         coverage.add(its);
         searches.add(
-            threads.submit(
-                () -> {
-                  shard.search(filter.query(), its);
-                  return events;
-                }));
+            threads.submit(() -> {
+              shard.search(filter.query(), its);
+              return events;
+            }));
       }
       try {
         List<OplogEvent> all = new ArrayList<>();

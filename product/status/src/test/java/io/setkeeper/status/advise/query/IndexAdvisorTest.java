@@ -38,11 +38,10 @@ class IndexAdvisorTest {
     IndexAdvisor.Result result = result(log, collections);
     return Stream.concat(
             result.suggestions().stream()
-                .map(
-                    it ->
-                        it.namespace().replaceAll("shop\\.(orders)?", "")
-                            + it.keyText()
-                            + (it.notes().toString().contains("only if few") ? "?" : "")),
+                .map(it ->
+                    it.namespace().replaceAll("shop\\.(orders)?", "")
+                        + it.keyText()
+                        + (it.notes().toString().contains("only if few") ? "?" : "")),
             result.withoutIndex().stream().map(it -> it.cause().name()))
         .collect(Collectors.joining(" "));
   }

@@ -26,23 +26,27 @@ class ShapeWriterTest {
           'SECRET'|424242|4.24242|{'SECRET':<value>}|[<value>,<value>]|{'$oid':'SECRET'}
           |{'$date':'SECRET'}|{'$numberLong':'424242'}|{'$binary':'SECRET','$type':'00'}
           |{'$regularExpression':{'pattern':'^SECRET','options':'SECRET'}}|{'$code':'SECRET'}
-          |{'$SECRET':1}|{'$ref':'SECRET','$id':<value>}""",
+          |{'$SECRET':1}|{'$ref':'SECRET','$id':<value>}\
+          """,
           "condition",
           """
           <value>|<value>|{'$eq':<value>}|{'$gt':<value>,'SECRET':1}|{'$in':[<value>,<value>]}
           |{'$nin':[<value>]}|{'$all':[<value>]}|{'$regex':'SECRET','$options':'SECRET'}
           |{'$exists':'SECRET'}|{'$not':<condition>}|{'$elemMatch':<filter>}|{'$size':424242}
           |{'$elemMatch':{'$lt':<value>}}|{'$geoWithin':{'$geometry':<value>}}|{'$eq':'$SECRET'}
-          |{'$all':[{'$elemMatch':<filter>}]}|{'$all':[{'$gt':1,'SECRET':1}]}|'$SECRET'""",
+          |{'$all':[{'$elemMatch':<filter>}]}|{'$all':[{'$gt':1,'SECRET':1}]}|'$SECRET'\
+          """,
           "expression",
           """
           'SECRET'|'$a'|{'$literal':'$SECRET'}|{'$eq':[<expression>,<expression>]}|'$$SECRET'
-          |{'$and':[<expression>,<expression>]}|{'$lt':['$b',<value>]}|{'$function':<value>}""",
+          |{'$and':[<expression>,<expression>]}|{'$lt':['$b',<value>]}|{'$function':<value>}\
+          """,
           "filter",
           """
           {<field>:<condition>}|{'e':<condition>,<field>:<condition>}|{'$or':[<filter>,<filter>]}
           |{'$and':[<filter>]}|{'$nor':[<filter>]}|{'$expr':<expression>}|{'$where':'SECRET'}
-          |{'$text':{'$search':'SECRET'}}|{'$comment':<value>}|{'$jsonSchema':<value>}""",
+          |{'$text':{'$search':'SECRET'}}|{'$comment':<value>}|{'$jsonSchema':<value>}\
+          """,
           "stage",
           """
           {'$match':<filter>}|{'$limit':424242}|{'$set':{<field>:<value>}}|{'$sort':{'a':<value>}}
@@ -50,7 +54,8 @@ class ShapeWriterTest {
           |{'$facet':{'x':[<stage>]}}|{'$unwind':{'path':'$a'}}|{'$replaceWith':<value>}
           |{'$lookup':{'from':'orders','let':{'x':<value>},'pipeline':[<stage>],'as':'x'}}
           |{'$graphLookup':{'from':'orders','startWith':<value>,'connectToField':'a'}}
-          |{'$unionWith':{'coll':'orders','pipeline':[<stage>]}}""",
+          |{'$unionWith':{'coll':'orders','pipeline':[<stage>]}}\
+          """,
           "command",
           """
           {'find':'orders','filter':<filter>,'comment':<value>,'min':<value>,'limit':424242}
@@ -59,7 +64,8 @@ class ShapeWriterTest {
           |{'findAndModify':'orders','query':<filter>,'update':<value>}|{'q':<filter>,'u':<value>}
           |{'update':'orders','updates':[{'q':<filter>,'u':[<stage>]}]}
           |{'insert':'orders','documents':[<value>]}|{'distinct':'orders','key':'a','query':<filter>}
-          |{'$truncated':'{ find: SECRET','comment':<value>}""");
+          |{'$truncated':'{ find: SECRET','comment':<value>}\
+          """);
 
   private static String expand(Any any, String symbol, int depth) {
     List<String> choices = List.of(GRAMMAR.getOrDefault(symbol, "").replace("\n", "").split("\\|"));

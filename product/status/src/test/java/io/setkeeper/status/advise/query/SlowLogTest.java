@@ -32,15 +32,11 @@ class SlowLogTest {
 
   private static List<String> described(SlowLog log) {
     return log.shapes().stream()
-        .map(
-            it ->
-                "%d %s %s %s"
-                    .formatted(
-                        it.count(),
-                        it.query().operation(),
-                        it.query().namespace(),
-                        it.query().text())
-                    .strip())
+        .map(it ->
+            "%d %s %s %s"
+                .formatted(
+                    it.count(), it.query().operation(), it.query().namespace(), it.query().text())
+                .strip())
         .toList();
   }
 

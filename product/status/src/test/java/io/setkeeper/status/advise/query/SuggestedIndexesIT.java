@@ -216,9 +216,8 @@ class SuggestedIndexesIT {
         .append(
             "items",
             IntStream.range(0, 2)
-                .mapToObj(
-                    _ ->
-                        new Document("sku", random.nextInt(300)).append("count", random.nextInt(9)))
+                .mapToObj(_ ->
+                    new Document("sku", random.nextInt(300)).append("count", random.nextInt(9)))
                 .toList())
         .append("state", random.nextInt(100) == 0 ? "open" : "done")
         .append("paid", random.nextBoolean())

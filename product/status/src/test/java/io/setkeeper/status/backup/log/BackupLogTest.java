@@ -149,8 +149,9 @@ class BackupLogTest {
     String index =
         BsonDocument.parse(
                 """
-            {v: 2, key: {région: 1, '2024': -1}, name: 'a', partialFilterExpression:
-              {n: {$in: [NumberLong('9007199254740993'), NumberDecimal('0.1'), 0.5]}}}""")
+                {v: 2, key: {région: 1, '2024': -1}, name: 'a', partialFilterExpression:
+                  {n: {$in: [NumberLong('9007199254740993'), NumberDecimal('0.1'), 0.5]}}}\
+                """)
             .toJson();
 
     assertThat(IndexScript.of(event(EventType.DROP_INDEX, "shop.sales", index)))
@@ -160,6 +161,7 @@ class BackupLogTest {
             "key": new Map([["r\\u{e9}gion", 1], ["2024", -1]]), "name": "a", \
             "partialFilterExpression": {"n": {"$in": [Long("9007199254740993"), \
             EJSON.deserialize({"$numberDecimal":"0.1"}), 0.5]}}, \
-            "collation": {"locale": "simple"}}]})""");
+            "collation": {"locale": "simple"}}]})\
+            """);
   }
 }

@@ -128,15 +128,14 @@ final class FieldPaths {
   /** The path as conflict messages show it: {@code .spec.containers[name="mongo"].image}. */
   static String dotted(List<String> path) {
     return path.stream()
-        .map(
-            step ->
-                step.startsWith(FIELD)
-                    ? "." + step.substring(2)
-                    : "["
-                        + Json.MAPPER.readTree(step.substring(2)).properties().stream()
-                            .map(key -> key.getKey() + "=" + key.getValue())
-                            .collect(Collectors.joining(","))
-                        + "]")
+        .map(step ->
+            step.startsWith(FIELD)
+                ? "." + step.substring(2)
+                : "["
+                    + Json.MAPPER.readTree(step.substring(2)).properties().stream()
+                        .map(key -> key.getKey() + "=" + key.getValue())
+                        .collect(Collectors.joining(","))
+                    + "]")
         .collect(Collectors.joining());
   }
 }

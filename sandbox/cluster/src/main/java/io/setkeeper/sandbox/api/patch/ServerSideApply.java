@@ -51,9 +51,8 @@ public record ServerSideApply(String manager, boolean force, String apiVersion, 
       } else {
         Set<List<String>> lost = differing(paths, mine, clean, current);
         String owner = "conflict with \"" + Json.text(entry, "manager") + "\"";
-        lost.forEach(
-            path ->
-                conflicts.add(new Cause("FieldManagerConflict", FieldPaths.dotted(path), owner)));
+        lost.forEach(path ->
+            conflicts.add(new Cause("FieldManagerConflict", FieldPaths.dotted(path), owner)));
         paths.removeAll(lost);
         others.addAll(paths);
         ObjectNode kept = (ObjectNode) entry.deepCopy();

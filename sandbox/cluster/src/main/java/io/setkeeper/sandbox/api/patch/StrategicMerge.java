@@ -74,9 +74,8 @@ final class StrategicMerge {
       patch
           .valueStream()
           .filter(item -> isNew || !item.has(DIRECTIVE))
-          .map(
-              item ->
-                  item instanceof ObjectNode object ? object.deepCopy().without(DIRECTIVE) : item)
+          .map(item ->
+              item instanceof ObjectNode object ? object.deepCopy().without(DIRECTIVE) : item)
           .forEach(whole::add);
       return whole;
     }
@@ -139,14 +138,13 @@ final class StrategicMerge {
     }
     Optional<String> key = MergeKeys.of(property, order);
     List<JsonNode> sorted = new ArrayList<>();
-    order.forEach(
-        wanted -> {
-          int at = indexOf(list, wanted, key);
-          if (at >= 0) {
-            sorted.add(list.get(at));
-            list.remove(at);
-          }
-        });
+    order.forEach(wanted -> {
+      int at = indexOf(list, wanted, key);
+      if (at >= 0) {
+        sorted.add(list.get(at));
+        list.remove(at);
+      }
+    });
     list.forEach(sorted::add);
     list.removeAll();
     sorted.forEach(list::add);

@@ -159,12 +159,9 @@ class WriteDrainIT {
       session.startTransaction();
       pair.updateOne(session, both.getLast(), increment);
       Future<?> batch =
-          threads.submit(
-              () ->
-                  pair.bulkWrite(
-                      both.stream()
-                          .map(it -> new UpdateOneModel<Document>(it, increment))
-                          .toList()));
+          threads.submit(() ->
+              pair.bulkWrite(
+                  both.stream().map(it -> new UpdateOneModel<Document>(it, increment)).toList()));
       await("half of the batch")
           .atMost(TIMEOUT)
           .until(() -> pair.countDocuments(new Document("n", 1)) == 1);
