@@ -142,7 +142,7 @@ final class CommandModes {
       }
     }
     used.add(name(command));
-    return used;
+    return List.copyOf(used);
   }
 
   private Stream<CommandLine> commands() {

@@ -281,7 +281,7 @@ public final class AnnotationReader {
         return List.of();
       }
     }
-    return hosts;
+    return List.copyOf(hosts);
   }
 
   private CompatibilityRequest compatibility() {

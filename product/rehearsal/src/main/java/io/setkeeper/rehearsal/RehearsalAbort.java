@@ -71,7 +71,7 @@ public record RehearsalAbort(
     } else {
       CopyRemoval.forget(at.kube(), state);
     }
-    return lines;
+    return List.copyOf(lines);
   }
 
   /** Without {@code --into}, only the copies count that were made without it. */

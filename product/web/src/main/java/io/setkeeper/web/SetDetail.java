@@ -138,7 +138,7 @@ public record SetDetail(
                   + " credentials:",
               command("uri") + " --login"));
     }
-    return ways;
+    return List.copyOf(ways);
   }
 
   private static String inside(MongoSet set) {

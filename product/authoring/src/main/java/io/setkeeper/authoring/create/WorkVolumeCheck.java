@@ -54,7 +54,7 @@ record WorkVolumeCheck(Supplier<List<JsonNode>> classes, List<JsonNode> nodes) {
                   .formatted(Json.name(storageClass)),
               REMEDY.formatted(name, "reclaimPolicy: Delete")));
     }
-    return all;
+    return List.copyOf(all);
   }
 
   private Optional<JsonNode> classOf(JsonNode pvc) {

@@ -92,7 +92,7 @@ public record RestoreTestJob(BackupSettings settings, Path work) {
         cluster.add(config.namespace() + "/" + shard.statefulSet());
       }
       if (cluster.size() > 1 && cluster.contains(settings.of())) {
-        return cluster;
+        return List.copyOf(cluster);
       }
     }
     return List.of(settings.of());

@@ -65,7 +65,7 @@ record ExpansionRule(ReplicaSet set, Instant now) {
               MaintenanceReason.ENOUGH_SPACE.with(
                   set.name(), percent(demand, sizes().min().orElseThrow()))));
     }
-    return tasks;
+    return List.copyOf(tasks);
   }
 
   /**

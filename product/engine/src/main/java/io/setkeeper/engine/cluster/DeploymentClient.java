@@ -71,7 +71,7 @@ public final class DeploymentClient implements AutoCloseable {
               ? ObservedRouters.read(target.of(part))
               : client(part.set()).read());
     }
-    return all;
+    return List.copyOf(all);
   }
 
   /** The part that an operation waits for, or else the first. */

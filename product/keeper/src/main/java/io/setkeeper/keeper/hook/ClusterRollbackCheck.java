@@ -73,6 +73,6 @@ record ClusterRollbackCheck(ClusterObjects cluster, Map<String, Revision> revisi
           "It could restart pods in the wrong order for the operation in progress (%s)."
               .formatted(hold));
     }
-    return objections;
+    return List.copyOf(objections);
   }
 }

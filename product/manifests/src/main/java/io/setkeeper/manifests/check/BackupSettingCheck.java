@@ -116,7 +116,7 @@ public final class BackupSettingCheck {
       }
     }
     effective.values().forEach(it -> it.fault(object).ifPresent(found::add));
-    return found;
+    return List.copyOf(found);
   }
 
   /**

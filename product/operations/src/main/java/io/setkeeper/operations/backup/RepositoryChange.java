@@ -156,7 +156,7 @@ public record RepositoryChange(
       steps.addAll(last);
     }
     steps.add(Shared.FINISH);
-    return steps;
+    return List.copyOf(steps);
   }
 
   private List<Step> rollOuts(List<BackupSecrets> sets, BackupSecrets wanted) {

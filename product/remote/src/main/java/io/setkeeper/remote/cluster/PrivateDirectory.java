@@ -76,7 +76,7 @@ public final class PrivateDirectory implements AutoCloseable {
     } catch (IOException unlistable) {
       return List.of();
     }
-    return found;
+    return List.copyOf(found);
   }
 
   /** The file gets its name only when it is locked, so a new directory never looks abandoned. */

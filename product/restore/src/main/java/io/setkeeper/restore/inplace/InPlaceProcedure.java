@@ -210,7 +210,7 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
     if (!spare.retained().isEmpty()) {
       notes.add(InPlaceReason.VOLUMES_STAY.with(spare.retained()));
     }
-    return notes;
+    return List.copyOf(notes);
   }
 
   private Task check(Optional<InPlaceState> state) {
@@ -277,7 +277,7 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
           .flatMap(it -> deployment.kube().find(it.ref()).stream())
           .forEach(it -> notes.addAll(SideEffects.ofRestoreInPlace(it)));
     }
-    return notes;
+    return List.copyOf(notes);
   }
 
   @Override
@@ -509,7 +509,7 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
     lines.add(what.with(words(state.target().point()), spare(state).pvcs()));
     lines.add(oplogs.summary());
     lines.addAll(servers.faultTolerance());
-    return lines;
+    return List.copyOf(lines);
   }
 
   private Object words(RestorePoint point) {

@@ -166,7 +166,7 @@ public final class AdviceText {
     }
     List<String> lines = new ArrayList<>(List.of(""));
     Columns.aligned(rows).forEach(it -> lines.add(cut(it, width)));
-    return lines;
+    return List.copyOf(lines);
   }
 
   static String time(Duration time) {

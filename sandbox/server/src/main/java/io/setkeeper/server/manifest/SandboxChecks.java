@@ -145,7 +145,7 @@ final class SandboxChecks {
                             ? "The sidecar creates the one in its MONGODB_USERNAME"
                             : "To enable authentication: --auth"));
       }
-      return lines;
+      return List.copyOf(lines);
     }
 
     /**
