@@ -49,11 +49,11 @@ jobs:
       - /lib/modules:/lib/modules:ro
       - /mnt:/tmp
     steps:
-    - name: Install Maven
+    - name: Install what the scripts need
       run: |
         chmod 1777 /tmp
         apt-get -qq update
-        apt-get -qq -y --no-install-recommends install bzip2 ca-certificates curl git maven procps python3
+        apt-get -qq -y --no-install-recommends install bzip2 ca-certificates curl git libatomic1 procps python3
         git config --system --add safe.directory "$GITHUB_WORKSPACE"
     - uses: actions/checkout@v5
       with:
@@ -64,6 +64,12 @@ jobs:
       with:
         distribution: temurin
         java-version: 25
+    - uses: stCarolas/setup-maven@v5
+      with:
+        maven-version: 3.10.3
+    - uses: actions/setup-node@v5
+      with:
+        node-version: 26
     - uses: mamba-org/setup-micromamba@v2
     - name: Test
       env:

@@ -56,6 +56,9 @@ jobs:
       with:
         distribution: temurin
         java-version: 25
+    - uses: stCarolas/setup-maven@v5
+      with:
+        maven-version: 3.10.3
     - uses: actions/download-artifact@v7
       with:
         pattern: jdk-*

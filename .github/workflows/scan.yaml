@@ -25,6 +25,9 @@ jobs:
         distribution: temurin
         java-version: 25
         cache: maven
+    - uses: stCarolas/setup-maven@v5
+      with:
+        maven-version: 3.10.3
     # The scanner can't resolve POMs that depend on each other, so Maven lists the libraries. The CLI depends on all of product/.
     - name: Write the SBOM
       run: mvn -B -ntp -T1 -pl cli -am cyclonedx:makeAggregateBom -DoutputFormat=json -DoutputDirectory=.

@@ -13,7 +13,9 @@ import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.connect.ChildProcess;
 import io.setkeeper.server.Dist;
 import io.setkeeper.server.Images;
+import io.setkeeper.server.SandboxDirectory;
 import io.setkeeper.server.ServerProcess.Lifetime;
+import io.setkeeper.server.StateDirectory;
 import io.setkeeper.server.manifest.Manifests;
 import io.setkeeper.server.manifest.RemoteBackups;
 import io.setkeeper.server.manifest.SandboxSecrets;
@@ -134,6 +136,9 @@ public final class UpCommand implements Callable<Integer>, CommandAfterDashes.Re
     if (!command.isEmpty()) {
       checkCommand();
     }
+    if (command.isEmpty() || state.isGiven()) {
+      rememberRemoteBackups(state.directory());
+    }
     ApplicationSetup setup = deployment.setup();
     setup.check(!command.isEmpty());
     deployment.size().check();
@@ -189,6 +194,14 @@ public final class UpCommand implements Callable<Integer>, CommandAfterDashes.Re
             ? UpServer.in(state.directory(), request, Lifetime.WITH_ITS_STARTER)
             : UpServer.temporary(request);
     return new CommandRun(workflow(server, objects), command, !state.isGiven()).run();
+  }
+
+  /** The server starts the pods that it has stored at once, so it must know before. */
+  private void rememberRemoteBackups(StateDirectory directory) {
+    remoteBackups |= directory.remoteBackups().areAllowed();
+    if (remoteBackups && SandboxDirectory.isSandbox(directory)) {
+      directory.remoteBackups().allow();
+    }
   }
 
   private UpWorkflow workflow(UpServer server, UpObjects objects) {

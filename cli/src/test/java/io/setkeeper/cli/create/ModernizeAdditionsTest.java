@@ -120,6 +120,13 @@ class ModernizeAdditionsTest {
     assertThat(objects(result + "/private"))
         .containsOnlyKeys(
             "Secret mongo-app", "Secret mongo-backup", "Secret mongo-backup-password");
+    assertThat(
+            run(
+                    "modernize -o %s %s"
+                        .formatted(directory.resolve("copy"), directory.resolve(result)),
+                    result + "/private")
+                .err())
+        .contains("Git does not ignore");
     String check = "check " + directory.resolve(result);
     assertThat(run(check, result + "/private").out()).doesNotContain("Git");
 

@@ -193,6 +193,9 @@ public record ManifestDirectory(Path path) {
    */
   public static List<Note> save(
       List<SourceFile> sources, List<Source> texts, Optional<Path> output) {
+    if (output.isPresent()) {
+      sources.forEach(ManifestDirectory::refusePrivate);
+    }
     Deque<Path> made = new ArrayDeque<>();
     List<Note> notes = new ArrayList<>();
     try {
@@ -234,6 +237,17 @@ public record ManifestDirectory(Path path) {
       }
     }
     return added;
+  }
+
+  private static void refusePrivate(SourceFile source) {
+    Path file = source.path().orElseThrow().toAbsolutePath().normalize();
+    if (file.resolveSibling("").endsWith("private")
+        && Files.exists(file.resolveSibling(".gitignore"))) {
+      throw new CommandException(
+          "-o would copy the Secrets of %s to a file that Git does not ignore"
+              .formatted(source.source().name()),
+          "Omit that file, or use --in-place");
+    }
   }
 
   private static Stream<ObjectText> secretsOf(Source file) {
