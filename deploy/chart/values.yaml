@@ -115,7 +115,7 @@ oplog:
   minRetention: ""
 
 keeper:
-  # Empty: setkeeper/keeper with this chart's appVersion as its tag.
+  # Empty: localhost/setkeeper/keeper with this chart's appVersion as its tag.
   image: ""
   pullPolicy: ""
   # Whether Setkeeper runs as a native sidecar, which starts before mongod and stops after it: "auto" (if the API server

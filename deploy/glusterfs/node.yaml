@@ -21,7 +21,7 @@ spec:
       - operator: Exists
       containers:
       - name: driver
-        image: setkeeper/glusterfs:0.1.0-SNAPSHOT
+        image: localhost/setkeeper/glusterfs:0.1.0-SNAPSHOT
         args:
         - node
         env:

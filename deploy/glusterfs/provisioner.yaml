@@ -19,7 +19,7 @@ spec:
       serviceAccountName: provisioner
       containers:
       - name: provisioner
-        image: setkeeper/glusterfs:0.1.0-SNAPSHOT
+        image: localhost/setkeeper/glusterfs:0.1.0-SNAPSHOT
         args:
         - provisioner
         # To serve StorageClasses with another provisioner name as well, add SETKEEPER_PROVISIONERS with all names and commas

@@ -112,7 +112,7 @@ spec:
           mountPath: /run/setkeeper
           readOnly: true
       - name: setkeeper
-        image: setkeeper/keeper:0.1.0-SNAPSHOT
+        image: localhost/setkeeper/keeper:0.1.0-SNAPSHOT
         env:
         - name: MONGO_SIDECAR_POD_LABELS
           value: "role=mongo,environment=test"

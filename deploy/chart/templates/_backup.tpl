@@ -199,7 +199,7 @@ setkeeper
 {{- if .Values.backup.image -}}
 {{ .Values.backup.image }}
 {{- else if not $keeper -}}
-setkeeper/backup:{{ .Chart.AppVersion }}
+localhost/setkeeper/backup:{{ .Chart.AppVersion }}
 {{- else if eq $beside $keeper -}}
 {{- fail (printf "keeper.image is %s, and the backup image can't be derived from that name. Set backup.image to the image that you pushed (docs/deploy/images.md#push-the-images)" $keeper) -}}
 {{- else -}}

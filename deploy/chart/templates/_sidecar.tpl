@@ -1,6 +1,6 @@
 {{/* What the containers with the sidecar's image share. */}}
 {{- define "setkeeper.program" -}}
-image: {{ .Values.keeper.image | default (printf "setkeeper/keeper:%s" .Chart.AppVersion) | quote }}
+image: {{ .Values.keeper.image | default (printf "localhost/setkeeper/keeper:%s" .Chart.AppVersion) | quote }}
 {{- with .Values.keeper.pullPolicy }}
 imagePullPolicy: {{ . }}
 {{- end }}

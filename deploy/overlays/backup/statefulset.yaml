@@ -3,7 +3,7 @@
   path: /spec/template/spec/initContainers
   value:
   - name: backup-program
-    image: setkeeper/backup:0.1.0-SNAPSHOT
+    image: localhost/setkeeper/backup:0.1.0-SNAPSHOT
     args:
     - install
     - /program

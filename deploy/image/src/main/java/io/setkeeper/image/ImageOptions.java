@@ -40,7 +40,9 @@ record ImageOptions(
     Optional<Path> mongod,
     List<Path> releases,
     Machine machine) {
-  /** The prefix that the manifests, the chart and {@code modernize} ask for. */
+  /**
+   * The prefix of images that are not pushed. The manifests ask for them with the host localhost.
+   */
   static final String DEFAULT_PREFIX = "setkeeper";
 
   /**
@@ -96,9 +98,9 @@ record ImageOptions(
 
   /**
    * Returns the full names of an image. A name without a registry means {@code docker.io}, for
-   * Docker and for every kubelet. The default image is also known as {@code localhost/…}, the only
-   * name that it had before. A mongod's is also {@code mongo}, by which Setkeeper recognizes the
-   * official image.
+   * Docker and for every kubelet. The default image is also known as {@code localhost/…}, which no
+   * node looks up in a public registry. A mongod's is also {@code mongo}, by which Setkeeper
+   * recognizes the official image.
    */
   List<String> names(Program program) {
     if (!prefix.equals(DEFAULT_PREFIX)) {

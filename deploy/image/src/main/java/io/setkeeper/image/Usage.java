@@ -52,7 +52,7 @@ final class Usage {
   private static String kustomization(Program program, String name) {
     int digest = name.indexOf('@');
     int tag = name.lastIndexOf(':', digest);
-    return "  - {name: %s/%s, newName: \"%s\", digest: \"%s\"}"
+    return "  - {name: localhost/%s/%s, newName: \"%s\", digest: \"%s\"}"
         .formatted(
             ImageOptions.DEFAULT_PREFIX,
             program.label(),

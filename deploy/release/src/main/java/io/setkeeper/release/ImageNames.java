@@ -18,7 +18,8 @@ import java.util.regex.Pattern;
 record ImageNames(String registry, String version) {
   /** An image as the sources name it. The chart's templates compute the tag. */
   private static final Pattern UNPUBLISHED =
-      Pattern.compile("(?<![\\w/.-])setkeeper/(keeper|backup|glusterfs)(?![\\w/-])(:\\d[\\w.-]*)?");
+      Pattern.compile(
+          "(?<![\\w/.-])localhost/setkeeper/(keeper|backup|glusterfs)(?![\\w/-])(:\\d[\\w.-]*)?");
 
   /** Writes the names into an unpacked release. */
   void writeTo(Path release) throws IOException {

@@ -92,9 +92,13 @@ public record Dist(Path root, Optional<Path> training) {
     return read("version");
   }
 
-  /** The sidecar's image of this build. Only a published release has the file {@code registry}. */
+  /**
+   * The sidecar's image of this build. Only a published release has the file {@code registry}.
+   * Without a host, a node would ask Docker Hub, where anybody may own the name.
+   */
   public String sidecarImage() {
-    String registry = Files.exists(root.resolve("registry")) ? read("registry") : "setkeeper";
+    String registry =
+        Files.exists(root.resolve("registry")) ? read("registry") : "localhost/setkeeper";
     return registry + "/keeper:" + version();
   }
 

@@ -22,7 +22,7 @@ class DistTest {
   @Test
   void aPublishedReleaseNamesTheImageInItsRegistry() throws IOException {
     Dist dist = Dist.of(jarIn(directory));
-    assertThat(dist.sidecarImage()).isEqualTo("setkeeper/keeper:1.2");
+    assertThat(dist.sidecarImage()).isEqualTo("localhost/setkeeper/keeper:1.2");
 
     Files.writeString(directory.resolve("registry"), "example.org:5000/db\n");
 

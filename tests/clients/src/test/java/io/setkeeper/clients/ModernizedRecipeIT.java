@@ -58,7 +58,7 @@ class ModernizedRecipeIT {
   void itRunsAVersionOfTheSidecarAndScalesToOne() {
     assertThat(set.directory().resolve("manifests/statefulset-mongo.yaml"))
         .content()
-        .containsPattern("image: setkeeper/keeper:\\d");
+        .containsPattern("image: localhost/setkeeper/keeper:\\d");
     Status.awaitMembers(set.cli(), 3);
 
     set.cli().ok("scale", "statefulset/mongo", "--replicas", "1");

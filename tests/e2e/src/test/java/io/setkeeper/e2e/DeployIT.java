@@ -88,7 +88,7 @@ class DeployIT {
         - %s
         images:
         - {name: mongo, %s}
-        - {name: setkeeper/keeper, %s}
+        - {name: localhost/setkeeper/keeper, %s}
         """
             .formatted(
                 set.namespace(),

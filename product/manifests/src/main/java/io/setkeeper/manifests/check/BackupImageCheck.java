@@ -47,8 +47,8 @@ final class BackupImageCheck implements Check {
   private static Diagnostic finding(DeclaredSet set, Container program, String sidecar) {
     return CheckCode.BACKUP_IMAGE.warning(
         set.item(),
-        ("container %s has the image %s, and the sidecar has %s: a node that lacks the backup"
-                + " image pulls it from Docker Hub, where Setkeeper publishes nothing")
+        ("container %s has the image %s, and the sidecar has %s: Setkeeper publishes no"
+                + " backup image under that name")
             .formatted(program.name(), program.image(), sidecar),
         "Specify the image in your registry: with modernize --backup-image, or the chart's"
             + " backup.image (docs/deploy/images.md#push-the-images)");

@@ -11,7 +11,7 @@ import java.util.Optional;
  */
 public final class BackupImageName {
   /** The repository of the image that a user loads into the nodes. No registry has it. */
-  private static final String LOCAL = "setkeeper/backup";
+  private static final String LOCAL = "(localhost/)?setkeeper/backup";
 
   private BackupImageName() {}
 
@@ -29,8 +29,8 @@ public final class BackupImageName {
     return beside(sidecar).or(() -> beside(sidecar.replaceFirst("@.*$", ":" + version)));
   }
 
-  /** Whether a node that lacks this image asks Docker Hub for it. */
+  /** Whether this is the name of an image that was not pushed. */
   public static boolean isLocal(String image) {
-    return ImageName.repository(image).equals(LOCAL);
+    return ImageName.repository(image).matches(LOCAL);
   }
 }
