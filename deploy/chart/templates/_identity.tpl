@@ -28,17 +28,18 @@ The backups' identity must trust this cluster's tokens with the audience {{ . }}
 {{- else -}}
 These ServiceAccounts are the backups' principals in the pool {{ trimPrefix "gke:" $identity }}.svc.id.goog:
 {{- end }}
-{{ range $part := .Parts | default (list .) }}{{ if ne (include "setkeeper.role" .) "router" }}{{ range list $namespace $restores | uniq }}
+{{ range $part := .Parts | default (list .) }}{{ if ne (include "setkeeper.role" .) "router" }}{{ range list $namespace (hasPrefix "azure:" $identity | ternary $namespace $restores) | uniq }}
   {{ printf (hasPrefix "gke:" $identity | ternary "ns/%s/sa/%s" "system:serviceaccount:%s:%s") . (include "setkeeper.account" $part) }}
 {{- end }}{{ end }}{{ end }}
 
 {{ if hasPrefix "arn:" $identity -}}
-It needs s3:ListBucket and s3:GetBucketLocation on the bucket, and s3:GetObject, s3:PutObject and s3:DeleteObject on the repository's objects.
+It needs s3:ListBucket and s3:GetBucketLocation on the bucket, and s3:GetObject on the repository's objects.
+Only the subjects of {{ $namespace }} need s3:PutObject and s3:DeleteObject.
 The Secret {{ .Values.backup.secret }} needs AWS_REGION, such as eu-west-1. Without it, the backups ask the global STS, which fails in opt-in regions and without internet access.
 {{- else if hasPrefix "gke:" $identity -}}
-They need roles/storage.objectUser on the bucket.
+Those of {{ $namespace }} need roles/storage.objectUser on the bucket, and the others roles/storage.objectViewer.
 {{- else -}}
 It needs the role Storage Blob Data Contributor on the container. The Secret {{ .Values.backup.secret }} needs AZURE_ACCOUNT_NAME={{ splitList "/" $identity | first | trimPrefix "azure:" }}.
 {{- end }}
-The namespace {{ $restores }} is for restores. The commands are in docs/backup/cloud-identity.md.
+The namespace {{ $restores }} is for restores. Create it first, and keep it. The commands are in docs/backup/cloud-identity.md.
 {{- end }}

@@ -34,7 +34,7 @@ class CloudIdentityTest {
   /** Each prints the arguments of a command that changes something, one in a line. */
   private static final String CLIS =
       """
-      kubectl() { echo '{"issuer":"https://oidc.example.org/id/7","jwks_uri":"https://other"}'; }
+      kubectl() { [ "$1" = create ] && echo "$*" || echo '{"issuer":"https://oidc.example.org/id/7","jwks_uri":"https://other"}'; }
       aws() { printf '%s\\n' "${@//$'\\n'/}"; }
       gcloud() { if [ "$1" = projects ]; then echo 42; else printf '%s\\n' "$@"; fi; }
       az() { case $* in *--query*) echo found ;; *) printf '%s\\n' "$@" ;; esac; }
@@ -122,7 +122,7 @@ class CloudIdentityTest {
   }
 
   @Test
-  void theRoleTrustsTheSetAndItsRestoresAndMayUseOnlyTheRepository() {
+  void theRoleTrustsTheSetAndItsRestoresAndOnlyTheSetMayChangeTheRepository() {
     List<String> arguments = pasted(AWS, CLIS);
     List<ObjectNode> documents =
         arguments.stream().filter(it -> it.startsWith("{")).map(Json::parse).toList();
@@ -137,7 +137,14 @@ class CloudIdentityTest {
             "system:serviceaccount:shop:shop-setkeeper",
             "system:serviceaccount:shop-restore:shop-setkeeper");
     assertThat(documents.getLast().findValuesAsString("Resource"))
-        .containsExactly("arn:aws:s3:::acme", "arn:aws:s3:::acme/shop/*");
+        .containsExactly(
+            "arn:aws:s3:::acme", "arn:aws:s3:::acme/shop/*", "arn:aws:s3:::acme/shop/*");
+    assertThat(documents.getLast().path("Statement"))
+        .filteredOn(it -> it.toString().matches(".*s3:(Put|Delete)Object.*"))
+        .map(it -> Fields.texts(it, "Condition", "StringLike", "oidc.example.org/id/7:sub"))
+        .containsExactly(List.of("system:serviceaccount:shop:*"));
+    assertThat(arguments).startsWith("create namespace shop-restore");
+    assertThat(objects("shop").toString()).doesNotContain("\"shop-restore\"");
   }
 
   @Test
@@ -147,6 +154,12 @@ class CloudIdentityTest {
 
     assertThat(pasted(GOOGLE + " --shards=1", CLIS))
         .contains("gs://acme")
+        .containsSequence(
+            "roles/storage.objectUser", "--member", pool + "shop/sa/shop-config-setkeeper")
+        .containsSequence(
+            "roles/storage.objectViewer",
+            "--member",
+            pool + "shop-restore/sa/shop-config-setkeeper")
         .filteredOn(it -> it.startsWith("principal:"))
         .containsExactlyInAnyOrder(
             pool + "shop/sa/shop-config-setkeeper",
@@ -159,7 +172,8 @@ class CloudIdentityTest {
   void theManagedIdentityGetsARoleOnTheContainerAlone() {
     assertThat(pasted(AZURE, CLIS))
         .containsSequence("--issuer", "https://oidc.example.org/id/7")
-        .containsSequence("--subject", "system:serviceaccount:shop-restore:shop-setkeeper")
+        .containsSequence("--subject", "system:serviceaccount:shop:shop-setkeeper")
+        .doesNotContain("system:serviceaccount:shop-restore:shop-setkeeper")
         .containsSequence("--scope", "found/blobServices/default/containers/backups");
   }
 

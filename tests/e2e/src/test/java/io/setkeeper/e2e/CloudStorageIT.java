@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The reference set with backups on MinIO and on Azurite is deleted and restored. Its owner types
@@ -90,6 +91,11 @@ class CloudStorageIT {
       try (TestSet copy = TestSet.existing(target, members.namespace() + "-restore", "shop")) {
         terminal.type(restore + into);
         hasTheOrders(ReferenceSet.of(copy));
+        TestSet.patiently("the refusal of the restored set's backups")
+            .pollInterval(Duration.ofSeconds(3))
+            .until(
+                () -> terminal.run("setkeeper status --context prod -n " + copy.namespace()).out(),
+                it -> it.matches("(?s).*Warning:[^\\n]*(s3:PutObject|[Dd]enied).*"));
       }
 
       Map<String, String> personal = new HashMap<>(minio.readOnlyVariables("acme/shop"));
@@ -186,11 +192,11 @@ class CloudStorageIT {
             .findFirst()
             .orElseThrow();
     for (JsonNode statement : policy.path("Statement")) {
-      statement
-          .asObject()
-          .putObject("Condition")
-          .putObject("StringEquals")
-          .set("jwt:sub", subjects);
+      ObjectNode condition = statement.asObject().withObject("Condition");
+      if (condition.path("StringLike") instanceof ObjectNode writers) {
+        condition.putObject("StringLike").set("jwt:sub", writers.values().iterator().next());
+      }
+      condition.putObject("StringEquals").set("jwt:sub", subjects);
     }
     return policy.toString();
   }

@@ -2,26 +2,29 @@ package io.setkeeper.authoring.create;
 
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.CloudIdentity;
-import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.pod.BackupIdentity;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.status.backup.RepositoryAddress;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The commands that give a {@link CloudIdentity} the least permissions for a repository, and let it
  * trust the pods of a set and of its restores. Pure.
  *
+ * <p>The namespace for restores is created here, and in no manifest, so that neither a prune nor
+ * the deletion of the set frees its name for a stranger. Its pods may only read. On Azure, an
+ * identity has the same role for all of its subjects, so they get nothing.
+ *
  * <p>A command that needs the result of an earlier one does not run without it.
  *
  * @param repository its address; empty if the files don't have it
- * @param accounts the pods' ServiceAccounts, each as {@code namespace:name}
+ * @param accounts the members' ServiceAccounts, each as {@code namespace:name}
  * @param cluster the options of kubectl that name the cluster, with a space before each
  */
 public record IdentitySetup(
@@ -37,13 +40,11 @@ public record IdentitySetup(
   /** The setup for the sets of some files. */
   public static IdentitySetup of(
       CloudIdentity identity, Optional<String> repository, Bundle files, String cluster) {
-    List<String> accounts = new ArrayList<>();
-    for (DeclaredSet set : files.sets().toList()) {
-      String namespace = files.namespace(set.item());
-      accounts.add(namespace + ":" + set.template().serviceAccount());
-      accounts.add(
-          CloudIdentity.restoreNamespace(namespace) + ":" + set.template().serviceAccount());
-    }
+    List<String> accounts =
+        files
+            .sets()
+            .map(it -> files.namespace(it.item()) + ":" + it.template().serviceAccount())
+            .toList();
     return new IdentitySetup(
         identity, repository, accounts.stream().distinct().sorted().toList(), cluster);
   }
@@ -64,11 +65,12 @@ public record IdentitySetup(
   }
 
   public String text() {
-    List<String> restores =
-        accounts.stream()
-            .map(it -> CloudIdentity.restoreNamespace(it.split(":", 2)[0]))
-            .distinct()
-            .toList();
+    List<String> restores = namespaces().map(CloudIdentity::restoreNamespace).distinct().toList();
+    String creation =
+        restores.stream()
+            .filter(it -> namespaces().noneMatch(it::equals))
+            .map(it -> "kubectl create namespace %s%s\n".formatted(it, cluster))
+            .collect(Collectors.joining());
     String commands =
         switch (identity) {
           case CloudIdentity.Aws aws -> onAws(aws);
@@ -77,12 +79,30 @@ public record IdentitySetup(
         };
     return "Let the pods use the bucket, which must exist%s (docs/backup/cloud-identity.md):\n%s"
             .formatted(
-                repository.isEmpty() ? ". Replace BUCKET with its name" : "", commands.indent(2))
+                repository.isEmpty() ? ". Replace BUCKET with its name" : "",
+                (creation + commands).indent(2))
         + (identity instanceof CloudIdentity.Aws
             ? "If the role exists, add the subjects of $trust to the list in its trust policy, which has at most 2,048 characters by default. Then run only put-role-policy.\n"
             : "")
-        + "This also trusts the namespace %s, for restores. Whoever can create it, or pods in it, can use the bucket.\n"
-            .formatted(String.join(" and ", restores));
+        + "Keep the namespace %s, which is for restores. %s (docs/backup/cloud-identity.md#restore).\n"
+            .formatted(
+                String.join(" and ", restores),
+                identity instanceof CloudIdentity.Azure
+                    ? "Its pods have no access until you grant it"
+                    : "Its pods can only read the bucket until you grant more");
+  }
+
+  private Stream<String> namespaces() {
+    return accounts.stream().map(it -> it.split(":", 2)[0]).distinct();
+  }
+
+  /** The same ServiceAccounts in the namespaces for restores. */
+  private List<String> readers() {
+    return accounts.stream()
+        .map(it -> it.split(":", 2))
+        .map(it -> CloudIdentity.restoreNamespace(it[0]) + ":" + it[1])
+        .filter(it -> !accounts.contains(it))
+        .toList();
   }
 
   private String onAws(CloudIdentity.Aws aws) {
@@ -102,13 +122,15 @@ public record IdentitySetup(
     aws iam create-role --role-name %s%s --assume-role-policy-document "${trust:?}" &&
     aws iam put-role-policy --role-name %s --policy-name %s --policy-document '{"Version": "2012-10-17", "Statement": [
       {"Effect": "Allow", "Action": ["s3:ListBucket", "s3:GetBucketLocation"], "Resource": "%s"},
-      {"Effect": "Allow", "Action": ["s3:GetObject", "s3:PutObject", "s3:DeleteObject"], "Resource": "%s/*"}]}'
+      {"Effect": "Allow", "Action": "s3:GetObject", "Resource": "%s/*"},
+      {"Effect": "Allow", "Action": ["s3:PutObject", "s3:DeleteObject"], "Resource": "%<s/*",
+       "Condition": {"StringLike": {"'"$issuer"':sub": [%s]}}}]}'
     """
         .formatted(
             issuer("https://"),
             aws.account() + "oidc-provider/",
             BackupIdentity.AWS_AUDIENCE,
-            accounts.stream()
+            Stream.concat(accounts.stream(), readers().stream())
                 .map("\"system:serviceaccount:%s\""::formatted)
                 .collect(Collectors.joining(", ")),
             name,
@@ -116,18 +138,28 @@ public record IdentitySetup(
             name,
             policy.substring(0, Math.min(policy.length(), LONGEST_POLICY_NAME)),
             bucket,
-            path.isEmpty() ? bucket : bucket + "/" + path);
+            path.isEmpty() ? bucket : bucket + "/" + path,
+            namespaces()
+                .map("\"system:serviceaccount:%s:*\""::formatted)
+                .collect(Collectors.joining(", ")));
   }
 
   private String onGoogle(CloudIdentity.Google google) {
+    return "number=$(gcloud projects describe %s --format 'value(projectNumber)')\n"
+            .formatted(google.project())
+        + binding(google, accounts, "objectUser")
+        + binding(google, readers(), "objectViewer");
+  }
+
+  private String binding(CloudIdentity.Google google, List<String> principals, String role) {
     return """
-    number=$(gcloud projects describe %1$s --format 'value(projectNumber)')
     for account in %2$s; do
-      gcloud storage buckets add-iam-policy-binding gs://%3$s --role roles/storage.objectUser \\
+      gcloud storage buckets add-iam-policy-binding gs://%3$s --role roles/storage.%4$s \\
         --member "principal://iam.googleapis.com/projects/${number:?}/locations/global/workloadIdentityPools/%1$s.svc.id.goog/subject/ns/$account"
     done
     """
-        .formatted(google.project(), String.join(" ", accounts).replace(":", "/sa/"), bucket());
+        .formatted(
+            google.project(), String.join(" ", principals).replace(":", "/sa/"), bucket(), role);
   }
 
   private String onAzure(CloudIdentity.Azure azure) {
