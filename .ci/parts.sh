@@ -26,7 +26,7 @@ declare -A cluster=(
   [migration]='AdoptionIT,MigrationIT,MoveIT'
   [security]='IntruderIT,NewCaIT,PermissionsIT,RolesIT,TlsIT'
   [storage]='CloudStorageIT,GlusterIT,InPlaceIT,LostNamespaceIT,SeedingIT,SnapshotIT'
-  [lifecycle]='HelmReleaseIT,HelmSecretsIT,LifecycleIT,PublishedReleaseIT'
+  [lifecycle]='HelmDefaultsIT,HelmReleaseIT,HelmSecretsIT,LifecycleIT,PublishedReleaseIT'
 )
 
 # except CLASSES...: prints what excludes these classes from a list.

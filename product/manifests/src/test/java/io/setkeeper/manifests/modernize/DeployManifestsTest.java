@@ -73,7 +73,11 @@ class DeployManifestsTest {
   void theyAgreeWithTheModernizedRecipe() throws IOException {
     ModernizeOptions options =
         new ModernizeOptions(
-            "setkeeper/keeper:" + version(), true, Optional.empty(), Optional.of("any"), "default");
+            "localhost/setkeeper/keeper:" + version(),
+            true,
+            Optional.empty(),
+            Optional.of("any"),
+            "default");
     Map<String, JsonNode> made = byName(Modernizer.modernize(Runs.recipe(), options));
     // The recipe's Service selects by only one of the pods' two labels.
     made.computeIfPresent(
