@@ -118,7 +118,7 @@ class BackupTest {
     assertThat(objects.values().stream().flatMap(it -> it.findValuesAsString("audience").stream()))
         .containsExactly(audience, audience);
     assertThat(Chart.notes("backup.secret=backups", "backup.identity=" + identity))
-        .contains(audience, permission, "-restore:");
+        .contains(audience, permission, "-restore is for restores");
   }
 
   @Test
