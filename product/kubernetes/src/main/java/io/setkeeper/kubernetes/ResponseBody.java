@@ -101,7 +101,10 @@ final class ResponseBody extends InputStream {
 
   @Override
   public int read(byte[] to, int offset, int length) throws IOException {
-    while (length > 0) {
+    if (length == 0) {
+      return 0;
+    }
+    while (true) {
       ByteBuffer first = unread.peek();
       if (first == null) {
         if (ended) {
@@ -116,7 +119,6 @@ final class ResponseBody extends InputStream {
         unread.remove();
       }
     }
-    return 0;
   }
 
   private void receive() throws IOException {

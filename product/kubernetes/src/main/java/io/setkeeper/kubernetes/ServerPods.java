@@ -8,6 +8,7 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.template.ConfigMaps;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -38,7 +39,7 @@ public record ServerPods(KubernetesClient client, SetScope scope) {
                   port -> addresses.put(pod.name(), pod.ip().map(ip -> new HostPort(ip, port))));
         }
       }
-      return addresses;
+      return Collections.unmodifiableMap(addresses);
     } catch (ApiException e) {
       return Map.of();
     }

@@ -14,6 +14,7 @@ import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Kind;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -80,7 +81,7 @@ public final class ShardReport {
                               Json.text(it, "what"),
                               MarkText.line(Json.text(it, "why")),
                               Fields.number(it, 1, "times")))));
-      return failures;
+      return Collections.unmodifiableMap(failures);
     } catch (ApiException | JacksonException e) {
       return Map.of();
     }

@@ -4,6 +4,7 @@ import io.setkeeper.core.stall.ProgressSample.Device;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +51,7 @@ final class BlockDevices {
           devices.put(each.getKey() + "/disks", sum(each.getValue().bytes(), disks));
         }
       }
-      return devices;
+      return Collections.unmodifiableMap(devices);
     } catch (IOException | NumberFormatException _) {
       return Map.of();
     }

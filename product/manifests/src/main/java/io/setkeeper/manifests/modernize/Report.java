@@ -45,7 +45,7 @@ public final class Report {
       lines.add("note: " + note.file() + ": " + note.object() + ": " + note.what());
     }
     result.findings().forEach(finding -> lines.addAll(FindingText.lines(finding)));
-    return lines;
+    return List.copyOf(lines);
   }
 
   private static String line(ObjectChange change) {

@@ -35,7 +35,7 @@ final class Comments {
       }
       at = text.indexOf('#', to);
     }
-    return found;
+    return List.copyOf(found);
   }
 
   /** A comment that was there before and is gone now, if there is one. */

@@ -100,7 +100,7 @@ final class SiteSwitch implements StandbyProcedure.Change {
     }
     List<StepReason> notes = new ArrayList<>(List.of(StandbyReason.STREAMS_CONTINUE.with()));
     client.oplogWindow(site.set()).ifPresent(it -> notes.add(StandbyReason.OPLOG_WINDOW.with(it)));
-    return notes;
+    return List.copyOf(notes);
   }
 
   @Override

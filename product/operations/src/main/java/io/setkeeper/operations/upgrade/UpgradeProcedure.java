@@ -95,7 +95,7 @@ final class UpgradeProcedure implements SetProcedure {
           .gap(to.version())
           .ifPresent(it -> found.add(UpgradeReason.UNPUBLISHED_IMAGE.with(last.image(), it)));
     }
-    return found;
+    return List.copyOf(found);
   }
 
   /** Each image follows from the one before it, as it will when the steps are made. */

@@ -90,6 +90,6 @@ record KustomizedResult(List<String> paths, LiveSets live, Environment environme
         return List.of("The kustomization in %s was not checked".formatted(directory));
       }
     }
-    return lines;
+    return List.copyOf(lines);
   }
 }

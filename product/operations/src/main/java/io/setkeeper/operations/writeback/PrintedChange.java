@@ -56,7 +56,7 @@ public final class PrintedChange implements ManifestSync {
     Patch patch = live.values(Json.object(), sets);
     List<String> obstacles = sets.stream().flatMap(it -> live.valuesObstacle(it).stream()).toList();
     if (!patch.changes() || !obstacles.isEmpty()) {
-      return obstacles;
+      return List.copyOf(obstacles);
     }
     List<String> lines = new ArrayList<>();
     lines.add(
@@ -72,7 +72,7 @@ public final class PrintedChange implements ManifestSync {
         .flatMap(set -> flags(former(set)).filter(it -> flags(set).noneMatch(it::equals)))
         .reduce((all, one) -> all + ", " + one)
         .ifPresent(it -> lines.add("If mongod.args has any of these options, remove them: " + it));
-    return lines;
+    return List.copyOf(lines);
   }
 
   private Stream<String> flags(JsonNode set) {
@@ -110,7 +110,7 @@ public final class PrintedChange implements ManifestSync {
               + EditedFiles.fixCommand(
                   List.of("DIRECTORY"), live.runtime().options(live.namespace())));
     }
-    return lines;
+    return List.copyOf(lines);
   }
 
   private JsonNode former(ObjectNode set) {

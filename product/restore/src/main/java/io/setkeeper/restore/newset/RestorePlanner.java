@@ -233,7 +233,7 @@ record RestorePlanner(
   List<StepReason> sideEffects(List<RestoredPart> parts) {
     List<StepReason> notes = new ArrayList<>();
     if (request.readOnly()) {
-      return notes;
+      return List.copyOf(notes);
     }
     for (RestoredPart part : parts) {
       Original from = part.original();

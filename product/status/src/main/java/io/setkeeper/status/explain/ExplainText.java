@@ -58,7 +58,7 @@ public final class ExplainText {
     end.members().stream()
         .filter(DesiredMembers.Wanted::isUnmanaged)
         .forEach(wanted -> lines.add(INDENT + wanted.member().host() + " is " + wanted.why()));
-    return lines;
+    return List.copyOf(lines);
   }
 
   private static List<String> warnings(SetExplanation account) {

@@ -56,7 +56,7 @@ public record HistoryText(SetHistory history, ZoneId zone) {
                   entry.member() + " ".repeat(width - entry.member().length()),
                   entry.text()));
     }
-    return lines;
+    return List.copyOf(lines);
   }
 
   private List<Entry> entries() {

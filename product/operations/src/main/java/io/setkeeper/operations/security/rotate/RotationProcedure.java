@@ -179,7 +179,7 @@ public final class RotationProcedure<R, S> implements SetProcedure {
     if (rotator instanceof PasswordRotator) {
       sets.forEach(it -> notes.addAll(SideEffects.ofNewCredentials(it)));
     }
-    return notes;
+    return List.copyOf(notes);
   }
 
   @Override

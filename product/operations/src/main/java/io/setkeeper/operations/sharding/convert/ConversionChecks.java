@@ -81,7 +81,7 @@ record ConversionChecks(ObservedSet set, PodTemplate template) {
     if (List.of("config", new PartNames(set.view().name()).config()).contains(set.status().set())) {
       found.add(ConversionReason.RESERVED_NAME.with());
     }
-    return found;
+    return List.copyOf(found);
   }
 
   /**

@@ -144,7 +144,7 @@ public final class ConversionProcedure implements SetProcedure {
       found.add(ConversionReason.NO_SIDECAR_USER.with());
     }
     if (!found.isEmpty()) {
-      return found;
+      return List.copyOf(found);
     }
     OperationInventory.of(set, client.set().pvcs()).stream()
         .filter(it -> it.blocks(OperationKind.CONVERSION))
@@ -163,7 +163,7 @@ public final class ConversionProcedure implements SetProcedure {
     if (!now.isDone(ConversionStep.BEGIN)) {
       found.addAll(objects(now).obstacles());
     }
-    return found;
+    return List.copyOf(found);
   }
 
   @Override
@@ -173,7 +173,7 @@ public final class ConversionProcedure implements SetProcedure {
     }
     List<StepReason> notes = new ArrayList<>(SideEffects.ofRestarts(List.of(set)));
     set.status().backup().ifPresent(_ -> notes.add(ConversionReason.BACK_UP.with()));
-    return notes;
+    return List.copyOf(notes);
   }
 
   @Override

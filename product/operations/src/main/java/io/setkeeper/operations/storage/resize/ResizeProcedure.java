@@ -214,7 +214,7 @@ public final class ResizeProcedure implements SetProcedure {
     List<StepReason> notes = new ArrayList<>(SideEffects.ofLastOldVolumes(set, pods));
     notes.addAll(
         SideEffects.ofVolumeSize(set.statefulSet(), client.template(set), volumes.wanted().size()));
-    return notes;
+    return List.copyOf(notes);
   }
 
   @Override
