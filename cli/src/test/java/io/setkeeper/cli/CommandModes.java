@@ -44,6 +44,7 @@ final class CommandModes {
           "--any-node",
           "--discard-unsaved",
           "--discard-volume",
+          "--lock-after-start",
           "--dry-run",
           "--force",
           "--help",

@@ -26,6 +26,8 @@ import picocli.CommandLine.Spec;
 
 /** {@code setkeeper restore --in-place}. */
 final class InPlaceRestore implements RestoreMode {
+  private static final String LOCK_AFTER_START = "--lock-after-start";
+
   /** The other options of {@code restore} describe a new set. */
   private static final Set<String> ACCEPTED =
       Set.of(
@@ -39,6 +41,7 @@ final class InPlaceRestore implements RestoreMode {
           "--repository-in-cluster",
           "--backup-image",
           "--any-node",
+          LOCK_AFTER_START,
           RescueOption.SAVE_TO,
           RescueOption.DISCARD,
           "--dry-run",
@@ -68,13 +71,25 @@ final class InPlaceRestore implements RestoreMode {
           "With --in-place: deletes the volumes that are not in use. You can't undo this.")
   private boolean finish;
 
+  @Option(
+      names = LOCK_AFTER_START,
+      description =
+          "With --in-place: switches even if revoked users can't be locked first. They can then connect until the primary has locked them.")
+  private boolean locksAfterStart;
+
   @Mixin private RescueOption rescue = new RescueOption();
 
   private final Clock clock = Clock.system(ZoneId.systemDefault());
 
   @Override
   public Optional<String> chosenBy() {
-    return Stream.of("--in-place", "--back", "--finish", RescueOption.SAVE_TO, RescueOption.DISCARD)
+    return Stream.of(
+            "--in-place",
+            "--back",
+            "--finish",
+            LOCK_AFTER_START,
+            RescueOption.SAVE_TO,
+            RescueOption.DISCARD)
         .filter(command.commandLine().getParseResult()::hasMatchedOption)
         .findFirst();
   }
@@ -146,6 +161,9 @@ final class InPlaceRestore implements RestoreMode {
     InPlaceProcedure procedure =
         new InPlaceProcedure(it, source, set -> it.open(set).access(), request, anyNode, clock);
     procedure.rescueWith(rescue.options());
+    if (locksAfterStart) {
+      procedure.lockAfterStart();
+    }
     arguments.perform(
         procedure,
         InPlaceProcedure.wording(it),

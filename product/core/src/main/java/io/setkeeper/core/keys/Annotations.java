@@ -191,6 +191,9 @@ public final class Annotations {
   /** The archive's last second, as an in-place restore records it for a member's PVC. */
   public static final String ARCHIVED_UNTIL = "backup.setkeeper.io/archived-until";
 
+  /** The second at which that member still ran, just before the switch stopped it. */
+  public static final String RUNNING_UNTIL = "backup.setkeeper.io/running-until";
+
   // What the sidecars store on the Lease, on a backup's objects and on the state ConfigMap
 
   public static final String SHARDS_REPORT = "setkeeper.io/shards";

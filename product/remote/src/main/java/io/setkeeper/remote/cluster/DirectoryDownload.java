@@ -92,13 +92,33 @@ public record DirectoryDownload(Exec exec) {
     }
   }
 
+  /**
+   * Whether a directory has files.
+   *
+   * @throws IOException if the container does not list it
+   */
+  public boolean hasFiles(String pod, String container, String directory)
+      throws IOException, InterruptedException {
+    ByteArrayOutputStream list = new ByteArrayOutputStream();
+    Optional<String> failure = list(pod, container, directory, list);
+    if (failure.isPresent()) {
+      throw new IOException(failure.get());
+    }
+    return list.size() > 0;
+  }
+
+  private Optional<String> list(String pod, String container, String directory, OutputStream out)
+      throws InterruptedException {
+    return exec.run(pod, container, TIMEOUT, out, "sh", "-c", LIST, "sh", directory)
+        .map(it -> "%s can't be listed (%s)".formatted(directory, it));
+  }
+
   private Optional<String> download(String pod, String container, String from, Path into)
       throws IOException, InterruptedException {
     ByteArrayOutputStream list = new ByteArrayOutputStream();
-    Optional<String> failure =
-        exec.run(pod, container, TIMEOUT, list, "sh", "-c", LIST, "sh", from);
+    Optional<String> failure = list(pod, container, from, list);
     if (failure.isPresent()) {
-      return failure.map(it -> "%s can't be listed (%s)".formatted(from, it));
+      return failure;
     }
     for (String line : list.toString(UTF_8).lines().toList()) {
       Matcher listed = LISTED.matcher(line);

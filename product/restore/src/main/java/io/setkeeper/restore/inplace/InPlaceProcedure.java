@@ -122,6 +122,11 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
     rescueOptions = options;
   }
 
+  /** Lets a switch continue although a pod has failed to lock the revoked users. */
+  public void lockAfterStart() {
+    locking.mayLockAfterStart();
+  }
+
   private VolumeRescue rescue() {
     return new VolumeRescue(
         deployment.kube(), deployment.namespace(), deployment.runtime().isLocal(), rescueOptions);
@@ -408,7 +413,8 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
 
   private StepResult moveVolumes(InPlaceState state, ObservedRestore seen) {
     servers.close();
-    InPlaceStep step = new VolumeSwitch(state, seen).next();
+    InPlaceStep step =
+        new VolumeSwitch(state, seen).next(() -> client.serverTime().orElseGet(clock::instant));
     if (step.what().code() != InPlaceReason.STOPPED) {
       return performUnlessStuck(step, seen);
     }

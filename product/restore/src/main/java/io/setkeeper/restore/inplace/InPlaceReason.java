@@ -43,6 +43,7 @@ public enum InPlaceReason implements StepReason.Code {
   USERS_REVOKED(""),
   LOCKING_USERS("side"),
   USERS_LOCKED("side"),
+  LOCKING_FAILED("why"),
   USERS_NOT_LOCKED("why"),
   AWAITING_LOCKS(""),
   LOCKS_REPLICATED("name"),

@@ -27,6 +27,7 @@ final class UserLocking {
   private final InstantSource clock;
   private final List<StepReason> locked = new ArrayList<>();
   private Optional<Instant> waitsSince = Optional.empty();
+  private boolean mayLockAfterStart;
 
   UserLocking(
       MongoDeployment deployment,
@@ -39,6 +40,10 @@ final class UserLocking {
     this.servers = servers;
     this.staging = staging;
     this.clock = clock;
+  }
+
+  void mayLockAfterStart() {
+    mayLockAfterStart = true;
   }
 
   /** Records the present users with the next save of the state. */
@@ -123,12 +128,19 @@ final class UserLocking {
     if (!unfinished.stream().allMatch(it -> SwitchPods.isStuck(it, waited))) {
       return Optional.of(new StepResult.Running(List.of(), InPlaceProcedure.POLL_INTERVAL));
     }
+    Optional<StepReason> obstacle = SwitchPods.obstacle(unfinished);
+    if (obstacle.isPresent() && !mayLockAfterStart) {
+      // The next command creates them again.
+      var _ = new SpareVolumes(state, seen).removeStaging().map(client::perform);
+      return Optional.of(
+          StepResult.Blocked.unhealthy(InPlaceReason.LOCKING_FAILED.with(obstacle.get())));
+    }
     client.keep(
         client
             .users()
             .lockedAhead(goal, unfinished.isEmpty() ? Progress.ON_VOLUMES : Progress.FAILED));
     StepReason what =
-        SwitchPods.obstacle(unfinished)
+        obstacle
             .map(InPlaceReason.USERS_NOT_LOCKED::with)
             .orElse(InPlaceReason.USERS_LOCKED.with(goal.word()));
     return Optional.of(client.perform(InPlaceStep.saving(state, what)));

@@ -16,6 +16,8 @@ import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.restore.inplace.InPlaceState.Part;
 import io.setkeeper.restore.inplace.InPlaceState.Side;
 import io.setkeeper.restore.inplace.InPlaceState.Volume;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -151,7 +153,7 @@ record VolumeSwitch(InPlaceState state, ObservedRestore seen) {
   }
 
   /** The next step of a switch that is moving volumes. */
-  InPlaceStep next() {
+  InPlaceStep next(InstantSource clock) {
     checkVolumes(state.goal());
     SwitchPlan.Step step =
         new SwitchPlan(
@@ -160,7 +162,7 @@ record VolumeSwitch(InPlaceState state, ObservedRestore seen) {
                 seen.pvcs().stream().map(this::pvc).toList(),
                 seen.parts().map(this::workload).toList())
             .next();
-    return new InPlaceStep(reason(step), writes(step).toList());
+    return new InPlaceStep(reason(step), writes(step, clock).toList());
   }
 
   private SwitchPlan.Pv pv(Volume volume) {
@@ -240,12 +242,12 @@ record VolumeSwitch(InPlaceState state, ObservedRestore seen) {
     return InPlaceReason.STOPPING.with(group.stream().map(MongoSet::name).toList());
   }
 
-  private Stream<Write> writes(SwitchPlan.Step step) {
+  private Stream<Write> writes(SwitchPlan.Step step, InstantSource clock) {
     List<String> names = step.names();
     Stream<Volume> volumes = existing().filter(it -> names.contains(it.name()));
     Stream<JsonNode> pvcs = names.stream().flatMap(it -> seen.pvc(it).stream());
     return switch (step.action()) {
-      case RECORD_VOLUMES -> save(withVolumesOf(pvcs.toList()));
+      case RECORD_VOLUMES -> save(withVolumesOf(pvcs.toList(), clock.instant()));
       case RETAIN_VOLUMES ->
           volumes.map(it -> SwitchObjects.setReclaimPolicy(object(it), SwitchObjects.RETAIN));
       case CREATE_PLACEHOLDERS -> names.stream().map(this::placeholder);
@@ -285,7 +287,7 @@ record VolumeSwitch(InPlaceState state, ObservedRestore seen) {
     return Stream.of(new Write.Save(next));
   }
 
-  private InPlaceState withVolumesOf(List<JsonNode> pvcs) {
+  private InPlaceState withVolumesOf(List<JsonNode> pvcs, Instant now) {
     List<Volume> all = new ArrayList<>(state.volumes());
     for (JsonNode pvc : pvcs) {
       JsonNode volume = seen.volumeOf(pvc).orElseThrow();
@@ -302,7 +304,7 @@ record VolumeSwitch(InPlaceState state, ObservedRestore seen) {
               : SwitchObjects.describe(
                   state.active(),
                   state.id(),
-                  SpareVolume.recorded(pvc, seen.podsBeside(Json.name(pvc))),
+                  SpareVolume.recorded(pvc, seen.podsBeside(Json.name(pvc)), now),
                   volume));
     }
     return state.withVolumes(all);

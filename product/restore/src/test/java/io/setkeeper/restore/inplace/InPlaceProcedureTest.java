@@ -296,6 +296,44 @@ class InPlaceProcedureTest {
     assertThat(oplogStarts()).hasSize(3).allMatch(it -> it > earlier);
   }
 
+  @Test
+  void aFailedLockOfRevokedUsersStopsTheSwitchUnlessTheUserAcceptsIt() {
+    assertSwitches(stage("abc"));
+    InPlaceState ready = state().towards(Side.PREVIOUS, Epoch.NONE).in(InPlacePhase.READY);
+    client.keep(
+        new SwitchUsers(
+            List.of(
+                new SwitchUsers.Part(
+                    Side.RESTORED,
+                    "db",
+                    "",
+                    List.of("leaked"),
+                    "",
+                    SwitchUsers.Progress.LOCKING))));
+    save(ready);
+    IntStream.range(0, 3).forEach(it -> switchPod("lock", it, 1));
+    command.close();
+    command = new Operation(this::procedure);
+
+    assertThat(((StepResult.Blocked) run()).why().code()).isEqualTo(InPlaceReason.LOCKING_FAILED);
+    assertThat(state().phase()).isEqualTo(InPlacePhase.READY);
+    assertThat(fixture.kube().list(Kind.STATEFUL_SET, "shop"))
+        .map(Json::name)
+        .containsExactly("db");
+
+    command.close();
+    command =
+        new Operation(() -> {
+          InPlaceProcedure procedure = procedure();
+          procedure.lockAfterStart();
+          return procedure;
+        });
+    var _ = run();
+    var _ = state();
+    assertThat(client.users().part(Side.RESTORED, "db").progress())
+        .isEqualTo(SwitchUsers.Progress.FAILED);
+  }
+
   private void reverse(InPlacePhase phase) {
     InPlaceState state = state();
     client.keep(client.oplogs().reversed());
@@ -338,10 +376,14 @@ class InPlaceProcedureTest {
   }
 
   private void oplogPod(int ordinal, int exitCode) {
+    switchPod("oplog", ordinal, exitCode);
+  }
+
+  private void switchPod(String purpose, int ordinal, int exitCode) {
     fixture.create(
         Kind.POD,
         "shop",
-        "setkeeper-oplog-%s-0-%d-0".formatted(state().id(), ordinal),
+        "setkeeper-%s-%s-0-%d-0".formatted(purpose, state().id(), ordinal),
         "{'status': {%s}}".formatted(container("'terminated': {'exitCode': " + exitCode + "}")));
   }
 

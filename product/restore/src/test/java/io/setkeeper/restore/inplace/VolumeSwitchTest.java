@@ -16,6 +16,7 @@ import io.setkeeper.restore.common.RestoreTarget;
 import io.setkeeper.restore.inplace.InPlaceState.Side;
 import io.setkeeper.testkit.Property;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -273,7 +274,10 @@ class VolumeSwitchTest {
     }
     cluster.send(new Write.Create(PVC, Meta.create("v1", PVC.kind(), "shop", "data-db-0")));
 
-    assertThat(new VolumeSwitch(cluster.state.orElseThrow(), cluster.observe()).next().what())
+    assertThat(
+            new VolumeSwitch(cluster.state.orElseThrow(), cluster.observe())
+                .next(InstantSource.system())
+                .what())
         .isEqualTo(InPlaceReason.WRONG_VOLUME.with("data-db-0"));
     complete(BACK);
     assertThat(cluster.running()).containsExactly("previous", "previous", "previous");
@@ -456,7 +460,7 @@ class VolumeSwitchTest {
           Optional.of(
               new VolumeSwitch(state, seen)
                   .begin(request.equals(BACK) ? Side.PREVIOUS : Side.RESTORED, Epoch.NONE));
-      case MOVE_VOLUMES -> Optional.of(new VolumeSwitch(state, seen).next());
+      case MOVE_VOLUMES -> Optional.of(new VolumeSwitch(state, seen).next(InstantSource.system()));
       case DISCARD -> Optional.of(new SpareVolumes(state, seen).discard());
       case AWAIT_HEALTH, NONE -> Optional.empty();
     };

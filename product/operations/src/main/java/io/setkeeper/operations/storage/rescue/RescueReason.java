@@ -7,6 +7,7 @@ public enum RescueReason implements StepReason.Code {
   WILL_SAVE("pod copy rollback"),
   SAVED("pod copy rollback"),
   NOT_KNOWN("pod"),
+  NOT_SEARCHED("pod why"),
   DISCARDED("loss"),
   NOT_SAVED("pod why rollback"),
   NOT_WRITTEN("pod copy why"),

@@ -4,6 +4,7 @@ import io.setkeeper.core.vitals.RolledBackWrites;
 import io.setkeeper.kubernetes.Placements;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.PodObject;
+import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.remote.cluster.DirectoryDownload;
 import io.setkeeper.status.vitals.MemberRollbacks;
 import java.io.IOException;
@@ -17,13 +18,50 @@ import tools.jackson.databind.JsonNode;
  * The rollback files on one pod's volume, and their download. A copy gets its name only when it is
  * complete, so a later command can rely on one that exists.
  *
- * @param last the latest rollback that has left files
+ * @param path their directory in the pod
+ * @param name that of the copy
+ * @param sentence what is known of the writes in them
  */
-record RollbackFiles(JsonNode pod, MemberRollbacks member, RolledBackWrites last) {
+record RollbackFiles(
+    JsonNode pod, MemberRollbacks member, String path, String name, String sentence) {
   /** Empty if the pod reports no files. */
   static Optional<RollbackFiles> of(JsonNode pod) {
     MemberRollbacks member = MemberRollbacks.of(pod);
-    return member.rollbacks().lastWithFiles().map(it -> new RollbackFiles(pod, member, it));
+    String path = member.rollbacks().directory();
+    return member
+        .rollbacks()
+        .lastWithFiles()
+        .map(it ->
+            new RollbackFiles(pod, member, path, member.pod() + suffix(it), it.sentence("it")));
+  }
+
+  /**
+   * The files that a pod may have without reporting them. A sidecar learns of a rollback only from
+   * mongod's recent log, so it misses one from before its time.
+   */
+  static Optional<RollbackFiles> unreported(JsonNode pod) {
+    if (of(pod).isPresent()) {
+      return Optional.empty();
+    }
+    return new PodObject(pod)
+        .template(ConfigMaps.NONE)
+        .member()
+        .map(it ->
+            new RollbackFiles(
+                pod,
+                MemberRollbacks.of(pod),
+                it.dataDirectory().replaceFirst("/*$", "/rollback"),
+                "%s-rollback-%s".formatted(Json.name(pod), Json.uid(pod)),
+                "they are from a rollback that no sidecar has reported"));
+  }
+
+  /**
+   * Whether there are any. It needs a pod without an {@link #obstacle}.
+   *
+   * @throws IOException if the pod does not tell
+   */
+  boolean exist(DirectoryDownload files) throws IOException, InterruptedException {
+    return files.hasFiles(member.pod(), containers().getFirst(), path);
   }
 
   /** What follows the pod's name in that of a copy. */
@@ -32,11 +70,7 @@ record RollbackFiles(JsonNode pod, MemberRollbacks member, RolledBackWrites last
   }
 
   Path copyIn(SaveDirectory directory) {
-    return directory.path().resolve(member.pod() + suffix(last));
-  }
-
-  String sentence() {
-    return last.sentence("it");
+    return directory.path().resolve(name);
   }
 
   /** Why the pod's status rules a download out. */
@@ -77,8 +111,7 @@ record RollbackFiles(JsonNode pod, MemberRollbacks member, RolledBackWrites last
     var _ = directory.create();
     Optional<String> first = Optional.empty();
     for (String container : containers()) {
-      Optional<String> failure =
-          files.copy(member.pod(), container, member.rollbacks().directory(), copyIn(directory));
+      Optional<String> failure = files.copy(member.pod(), container, path, copyIn(directory));
       if (failure.isEmpty()) {
         return failure;
       }

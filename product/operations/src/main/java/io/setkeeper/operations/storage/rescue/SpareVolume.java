@@ -7,6 +7,7 @@ import io.setkeeper.kubernetes.history.RollbackAnnotation;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.PodObject;
+import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.repository.report.ReportText;
 import io.setkeeper.status.backup.SetBackups;
@@ -30,15 +31,21 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record SpareVolume(
     String pod, Map<String, String> annotations, JsonNode pvc, List<JsonNode> pods) {
+  /** An idle primary writes a no-op at least this often, so a complete archive ends no earlier. */
+  private static final long IDLE_SECONDS = 30;
+
   /** A member's PVC with the annotations to record, from the pods of its replica set. */
-  public static JsonNode recorded(JsonNode pvc, List<JsonNode> pods) {
+  public static JsonNode recorded(JsonNode pvc, List<JsonNode> pods, Instant now) {
     ObjectNode copy = pvc.deepCopy().asObject();
     ObjectNode annotations = Json.with(copy, "metadata", "annotations");
     pods.stream()
         .filter(pod -> new PodObject(pod).pvcs().contains(Json.name(pvc)))
         .flatMap(pod -> RollbackAnnotation.text(RollbackAnnotation.of(pod)).stream())
         .forEach(it -> annotations.put(Annotations.ROLLBACKS, it));
-    annotations.remove(Annotations.ARCHIVED_UNTIL);
+    annotations.remove(List.of(Annotations.ARCHIVED_UNTIL, Annotations.RUNNING_UNTIL));
+    if (pods.stream().anyMatch(it -> new PodObject(it).isReady())) {
+      annotations.put(Annotations.RUNNING_UNTIL, Long.toString(now.getEpochSecond()));
+    }
     SetBackups.report(pods.stream())
         .window()
         .ifPresent(it -> annotations.put(Annotations.ARCHIVED_UNTIL, Long.toString(it.to())));
@@ -54,10 +61,8 @@ public record SpareVolume(
         .map(it ->
             RescueReason.SPARE_NOT_SAVED.with(Json.name(pvc), directory.path(), it.sentence(pod)))
         .ifPresent(losses::add);
-    Optional.ofNullable(annotations.get(Annotations.ARCHIVED_UNTIL))
-        .filter(it -> it.matches("\\d{1,12}"))
-        .map(Long::parseLong)
-        .filter(this::hadStopped)
+    second(Annotations.ARCHIVED_UNTIL)
+        .flatMap(this::earlyEnd)
         .map(it -> RescueReason.SPARE_UNARCHIVED.with(Json.name(pvc), Instant.ofEpochSecond(it)))
         .ifPresent(losses::add);
     return losses;
@@ -68,10 +73,33 @@ public record SpareVolume(
         .lastWithFiles();
   }
 
-  /** After a switch that took long, the earlier set's backups show that its last writes came. */
-  private boolean hadStopped(long archived) {
-    return ReportText.hasStopped(new Window(archived, archived), Meta.created(pvc))
-        && SetBackups.report(pods.stream()).earlier().stream()
-            .noneMatch(it -> it.seconds().has(archived + 1));
+  private Optional<Long> second(String annotation) {
+    return Optional.ofNullable(annotations.get(annotation))
+        .filter(it -> it.matches("\\d{1,12}"))
+        .map(Long::parseLong);
+  }
+
+  /**
+   * The end of this volume's archive, if later writes may be missing from it. The members archive
+   * their last writes as they stop, so only the present members' report can show that this worked.
+   *
+   * @param archived its end when the switch began
+   */
+  private Optional<Long> earlyEnd(long archived) {
+    BackupReport report = SetBackups.report(pods.stream());
+    Optional<Long> listed =
+        report.earlier().stream()
+            .filter(it -> it.seconds().has(archived))
+            .map(it -> it.seconds().to())
+            .max(Long::compare);
+    long end = listed.orElse(archived);
+    Optional<Long> running = second(Annotations.RUNNING_UNTIL);
+    boolean isUnreadable =
+        report.windows().isEmpty() && report.earlier().isEmpty() && !report.trouble().isEmpty();
+    boolean isEarly =
+        running.isPresent() && (listed.isPresent() || isUnreadable)
+            ? end < running.get() - IDLE_SECONDS
+            : end == archived && ReportText.hasStopped(new Window(end, end), Meta.created(pvc));
+    return isEarly ? Optional.of(end) : Optional.empty();
   }
 }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -37,6 +38,9 @@ public final class VolumeRescue {
   private final DirectoryDownload containers;
   private final RescueOptions options;
 
+  /** Whether the pods' manifests name the volumes' real paths, unlike those of a sandbox. */
+  private final boolean searches;
+
   /** The subjects that were saved or given up, and reported. */
   private final Set<String> settled = new HashSet<>();
 
@@ -47,7 +51,15 @@ public final class VolumeRescue {
    * @param isLocal whether the pods are processes of this machine
    */
   public VolumeRescue(Kube kube, String namespace, boolean isLocal, RescueOptions options) {
-    this.containers = isLocal ? DirectoryDownload.local() : DirectoryDownload.in(kube, namespace);
+    this(
+        isLocal ? DirectoryDownload.local() : DirectoryDownload.in(kube, namespace),
+        !isLocal,
+        options);
+  }
+
+  VolumeRescue(DirectoryDownload containers, boolean searches, RescueOptions options) {
+    this.containers = containers;
+    this.searches = searches;
     this.options = options;
   }
 
@@ -145,14 +157,45 @@ public final class VolumeRescue {
   public Findings save(List<JsonNode> pods) {
     Findings all = Findings.NONE;
     for (RollbackFiles files : files(pods)) {
-      String subject = files.member().pod() + RollbackFiles.suffix(files.last());
-      Findings found = settled.contains(subject) ? Findings.NONE : save(files);
-      if (found.obstacles().isEmpty()) {
-        settled.add(subject);
+      all = all.and(once(files, this::save));
+    }
+    if (!searches || options.directory().isEmpty()) {
+      return all;
+    }
+    for (JsonNode pod : pods) {
+      Optional<RollbackFiles> files =
+          RollbackFiles.unreported(pod).filter(it -> it.obstacle().isEmpty());
+      if (files.isPresent()) {
+        all = all.and(once(files.get(), this::saveIfAny));
       }
-      all = all.and(found);
     }
     return all;
+  }
+
+  private Findings once(RollbackFiles files, Function<RollbackFiles, Findings> rescue) {
+    Findings found = settled.contains(files.name()) ? Findings.NONE : rescue.apply(files);
+    if (found.obstacles().isEmpty()) {
+      settled.add(files.name());
+    }
+    return found;
+  }
+
+  private Findings saveIfAny(RollbackFiles files) {
+    try {
+      return files.exist(containers) ? save(files) : Findings.NONE;
+    } catch (IOException e) {
+      return note(
+          RescueReason.NOT_SEARCHED.with(files.member().pod(), String.valueOf(e.getMessage())));
+    } catch (InterruptedException _) {
+      return interrupted(files);
+    }
+  }
+
+  private static Findings interrupted(RollbackFiles files) {
+    Thread.currentThread().interrupt();
+    return obstacle(
+        RescueReason.NOT_SAVED.with(
+            files.member().pod(), "the command was interrupted", files.sentence()));
   }
 
   private Findings save(RollbackFiles files) {
@@ -169,10 +212,8 @@ public final class VolumeRescue {
           .orElseGet(() -> plan(files));
     } catch (IOException e) {
       return loss(RescueReason.NOT_WRITTEN.with(pod, files.copyIn(directory.get()), e));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return obstacle(
-          RescueReason.NOT_SAVED.with(pod, "the command was interrupted", files.sentence()));
+    } catch (InterruptedException _) {
+      return interrupted(files);
     }
   }
 

@@ -83,6 +83,35 @@ class VolumeRescueTest {
   }
 
   @Test
+  void filesThatNoSidecarHasReportedAreFoundAndSaved() throws IOException {
+    RolledBackPod.run(pod, "mongo", volume);
+    Json.with(pod, "metadata", "annotations").remove(Annotations.ROLLBACKS);
+    ObjectNode mongod = Json.with(pod, "spec").putArray("containers").addObject();
+    mongod.put("name", "mongo").put("image", "mongo");
+    mongod.putArray("command").add("mongod").add("--replSet=db").add("--dbpath=" + volume);
+
+    assertThat(codes(search().notes())).containsExactly(RescueReason.SAVED);
+    assertThat(
+            directory
+                .resolve("setkeeper-saved/db-2-rollback-" + Json.uid(pod))
+                .resolve(RolledBackPod.FILE))
+        .hasContent(RolledBackPod.DOCUMENT);
+
+    FileTree.delete(volume.resolve("rollback"));
+    assertThat(search().obstacles()).isEmpty();
+    assertThat(codes(search().notes())).containsExactly(RescueReason.NOT_SEARCHED);
+
+    Files.createFile(volume.resolve("WiredTiger"));
+    assertThat(search()).isEqualTo(VolumeRescue.Findings.NONE);
+  }
+
+  private VolumeRescue.Findings search() {
+    return new VolumeRescue(
+            DirectoryDownload.local(), true, RescueOptions.savingTo(directory, false))
+        .save(List.of(pod));
+  }
+
+  @Test
   void aPlanWritesNothing() {
     RolledBackPod.run(pod, "mongo", volume);
 
@@ -297,7 +326,7 @@ class VolumeRescueTest {
     Json.with(Json.with(pod, "spec").putArray("volumes").addObject(), "persistentVolumeClaim")
         .put("claimName", "data-db-2");
     Json.with(pod, "metadata", "annotations").put(Annotations.BACKUP_REPORT, atSwitch.json());
-    JsonNode recorded = SpareVolume.recorded(pvc, List.of(pod));
+    JsonNode recorded = SpareVolume.recorded(pvc, List.of(pod), Instant.ofEpochSecond(880));
     Json.with(pod, "metadata", "annotations").put(Annotations.BACKUP_REPORT, now.json());
     SpareVolume spare =
         new SpareVolume(
@@ -315,14 +344,32 @@ class VolumeRescueTest {
     assertThat(lostWithSpare(BackupReport.NONE, BackupReport.NONE)).isEmpty();
   }
 
+  private static BackupReport earlierUntil(long second) {
+    return BackupReport.NONE.withEarlier(List.of(new EarlierSet("old", new Window(50, second))));
+  }
+
   @Test
-  void aSpareVolumeHasUnarchivedWritesOnlyIfTheArchiveNeverReachedTheSwitch() {
-    BackupReport caughtUp =
-        BackupReport.NONE.withEarlier(List.of(new EarlierSet("old", new Window(50, 510))));
+  void aStoppedSetsVolumeHasUnarchivedWritesOnlyIfTheArchiveHasNotContinued() {
+    Json.with(pod, "status").putArray("conditions");
 
     assertThat(lostWithSpare(reportUntil(500), BackupReport.NONE))
         .containsExactly(RescueReason.SPARE_UNARCHIVED);
-    assertThat(lostWithSpare(reportUntil(500), caughtUp)).isEmpty();
+    assertThat(lostWithSpare(reportUntil(500), earlierUntil(510))).isEmpty();
     assertThat(lostWithSpare(reportUntil(850), BackupReport.NONE)).isEmpty();
+  }
+
+  @Test
+  void theArchiveOfARunningSetMustHaveReachedTheSwitch() {
+    Json.with(pod, "status")
+        .putArray("conditions")
+        .addObject()
+        .put("type", "Ready")
+        .put("status", "True");
+
+    assertThat(lostWithSpare(reportUntil(800), earlierUntil(870))).isEmpty();
+    assertThat(lostWithSpare(reportUntil(800), earlierUntil(800)))
+        .containsExactly(RescueReason.SPARE_UNARCHIVED);
+    assertThat(lostWithSpare(reportUntil(800), BackupReport.NONE.withTrouble("no bucket")))
+        .containsExactly(RescueReason.SPARE_UNARCHIVED);
   }
 }
