@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.bson.BsonArray;
 import org.bson.BsonBoolean;
@@ -124,24 +125,33 @@ public final class StoredUsers {
    * <p>A user with the same id was not replaced: a person has removed its mark, to take it over.
    *
    * @param before the result of this method in the previous reading
+   * @param isPublished whether a sidecar has written a user's connection Secret. It does that only
+   *     for its own users, so this tells a new primary what an earlier one had.
    * @return the principals as they last were with a mark
    */
-  public List<UsersView.Stored> reclaim(List<Declaration> declared, List<UsersView.Stored> before) {
+  public List<UsersView.Stored> reclaim(
+      List<Declaration> declared,
+      List<UsersView.Stored> before,
+      Predicate<Declaration.User> isPublished) {
     List<UsersView.Stored> marked = new ArrayList<>(all());
     marked.removeIf(it -> it.secret().isEmpty());
-    for (UsersView.Stored was : before) {
-      Principal principal = was.principal();
-      String secret = was.secret().orElseThrow();
+    for (Declaration wanted : declared) {
+      BsonDocument document = documents.get(wanted.principal());
+      if (document == null || UserDocuments.stored(document).secret().isPresent()) {
+        continue;
+      }
+      Optional<UsersView.Stored> was =
+          before.stream()
+              .filter(it -> it.principal().equals(wanted.principal()))
+              .filter(it -> it.secret().equals(Optional.of(wanted.secret())))
+              .findFirst();
+      was.ifPresent(marked::add);
       boolean isReplaced =
-          Optional.ofNullable(documents.get(principal))
-              .map(UserDocuments::stored)
-              .filter(it -> it.secret().isEmpty() && !it.id().equals(was.id()))
-              .isPresent();
-      if (isReplaced
-          && declared.stream()
-              .anyMatch(it -> it.principal().equals(principal) && it.secret().equals(secret))) {
-        unmarked.put(principal, secret);
-        marked.add(was);
+          was.isPresent()
+              ? !was.get().id().equals(UserDocuments.stored(document).id())
+              : wanted instanceof Declaration.User user && isPublished.test(user);
+      if (isReplaced) {
+        unmarked.put(wanted.principal(), wanted.secret());
       }
     }
     return marked;
@@ -193,7 +203,7 @@ public final class StoredUsers {
       return keys;
     }
     if (unmarked.containsKey(wanted.principal())) {
-      keys.add("owner");
+      keys.add(UsersView.Declared.OWNER);
     }
     if (wanted instanceof Declaration.User user
         && !passwords.matches(user, stored.getDocument("credentials", new BsonDocument()))) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.users.Declaration;
 import io.setkeeper.core.users.Principal;
+import io.setkeeper.core.users.UsersView;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -41,6 +42,35 @@ class StoredUsersTest {
   void aRoleThatAnybodyHasIsNotDropped() throws IOException {
     assertThat(read().drop(Principal.role("clerk", "shop"))).asString().contains("user app@shop");
     assertThat(mongod.told).isEmpty();
+  }
+
+  @Test
+  void aNewPrimaryReclaimsAnUnmarkedUserOnlyIfItsConnectionSecretIsWritten() throws IOException {
+    StoredUsers users = unmarked();
+    var _ = users.reclaim(List.of(NEXT), List.of(), _ -> false);
+    assertThat(users.differences(NEXT)).isEmpty();
+
+    var _ = users.reclaim(List.of(NEXT), List.of(), _ -> true);
+    assertThat(users.differences(NEXT)).contains(UsersView.Declared.OWNER);
+  }
+
+  @Test
+  void aUserWhoseMarkAPersonHasRemovedIsNotReclaimed() throws IOException {
+    String id = unmarked().all().getFirst().id();
+    List<UsersView.Stored> memory =
+        List.of(new UsersView.Stored(NEXT.principal(), id, Optional.of("a")));
+
+    for (int reading = 0; reading < 2; reading++) {
+      StoredUsers users = unmarked();
+      memory = users.reclaim(List.of(NEXT), memory, _ -> true);
+      assertThat(users.differences(NEXT)).isEmpty();
+    }
+  }
+
+  private StoredUsers unmarked() throws IOException {
+    mongod.reply(
+        "system.users", "{cursor: {firstBatch: [{user: 'app-alt', db: 'shop', roles: []}]}}");
+    return read();
   }
 
   @Test

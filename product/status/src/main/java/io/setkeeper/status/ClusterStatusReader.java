@@ -154,6 +154,7 @@ public final class ClusterStatusReader implements DeploymentReader {
     List<MongoSet> parts = status.cluster().parts().stream().map(ShardedCluster.Part::set).toList();
     List<Diagnostic> found = new ArrayList<>(diagnosis.read(parts, targets, status.at()));
     stalledRouters(status).ifPresent(found::add);
+    status.config().ifPresent(it -> found.addAll(reader(it.set()).lostUsers()));
     return status.with(Parallel.map(status.sets(), it -> diagnosed(it, found)), found);
   }
 

@@ -207,7 +207,9 @@ public final class StatusReader implements DeploymentReader {
   }
 
   private StatusSnapshot diagnosed(StatusSnapshot state) {
-    List<Diagnostic> found = diagnosis.read(List.of(set), targets(), clock.instant());
+    List<Diagnostic> found =
+        new ArrayList<>(diagnosis.read(List.of(set), targets(), clock.instant()));
+    found.addAll(lostUsers());
     return state
         .with(vitals(diagnosis.certificate()))
         .with(
@@ -217,6 +219,12 @@ public final class StatusReader implements DeploymentReader {
                 .withProblems(
                     Problems.rootCauses(
                         Stream.concat(found.stream(), state.status().problems().stream()))));
+  }
+
+  /** The declared users that the last reading lacks. */
+  List<Diagnostic> lostUsers() {
+    return UserOutput.problems(
+        snapshot().users(), set.name(), new RemedyCommands(runtime, set.namespace()));
   }
 
   /** The vital signs of the members of the last reading. */

@@ -1,10 +1,15 @@
 package io.setkeeper.status;
 
+import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.users.ConnectionOptions;
 import io.setkeeper.core.users.Principal;
 import io.setkeeper.core.users.UserStatus;
+import io.setkeeper.core.users.UsersView;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.remote.ShellWord;
+import io.setkeeper.status.problem.RemedyCommands;
+import io.setkeeper.status.problem.StatusCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -54,6 +59,23 @@ public final class UserOutput {
           "Note: with default driver options, writes can stall for over 20 s after a node failure. Add these options (also to the Secret's manifest, if it has one), then restart the applications:");
     }
     return List.copyOf(lines);
+  }
+
+  /** A problem for each user of a StatefulSet whose applications are locked out. */
+  static List<Diagnostic> problems(UsersView users, String statefulSet, RemedyCommands commands) {
+    if (!(users instanceof UsersView.Known known)) {
+      return List.of();
+    }
+    String resume = "annotate statefulset %s %s-".formatted(statefulSet, Annotations.PAUSED);
+    return known.lost().stream()
+        .map(it ->
+            StatusCode.USER_LOST.error(
+                "secret/" + it.secret(),
+                "its %s was dropped or replaced, so applications can't authenticate"
+                    .formatted(it.principal().described()),
+                "The sidecar restores it within seconds, unless the list of users names a problem. If the set is paused, resume it: "
+                    + commands.kubectl(resume)))
+        .toList();
   }
 
   /** The users and roles as JSON. Unknown values are null. */

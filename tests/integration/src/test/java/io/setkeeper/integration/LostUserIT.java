@@ -48,6 +48,12 @@ class LostUserIT {
     try (MongoClient member = open("__system", "local", set.secret("shop-auth", "key"))) {
       aPausedSetWaitsAndKeepsArchiving(member);
 
+      pause();
+      run(member, "shop", "{dropUser: 'shop-app'}");
+      eventually().until(() -> set.clusterCli().run("status").exitCode() == 1);
+      shell().follow(unhealthy("was dropped or replaced, so applications"), "kubectl annotate");
+      awaitRepair();
+
       run(member, "admin", DROP);
       run(member, "admin", "{createUser: 'setkeeper', pwd: 'other', roles: []}");
       run(member, "shop", "{dropUser: 'shop-app'}");

@@ -44,6 +44,15 @@ public sealed interface UsersView {
       return stored.stream().filter(it -> it.principal().equals(principal)).findFirst();
     }
 
+    /** The users that were dropped or replaced after applications had got their credentials. */
+    public List<Declared> lost() {
+      return declared.stream()
+          .filter(it -> it.principal().isUser() && it.binding() instanceof Binding.Current)
+          .filter(
+              it -> stored(it.principal()).isEmpty() || it.differences().contains(Declared.OWNER))
+          .toList();
+    }
+
     /** Whether it is unknown what this Secret declares. */
     public boolean isUnusable(String secret) {
       return unusable.stream().anyMatch(it -> it.secret().equals(secret));
@@ -66,6 +75,9 @@ public sealed interface UsersView {
       List<String> differences,
       Binding binding,
       Optional<String> warning) {
+    /** The difference of a principal that another one of the same name has replaced. */
+    public static final String OWNER = "owner";
+
     public Declared {
       roles = List.copyOf(roles);
       missingRoles = List.copyOf(missingRoles);

@@ -42,6 +42,30 @@ class UserRulesTest {
   }
 
   @Test
+  void aUserIsLostOnlyIfApplicationsHaveItsCredentials() {
+    UsersView.Declared replaced =
+        new UsersView.Declared(
+            "b",
+            ALT,
+            List.of(),
+            List.of(),
+            List.of(UsersView.Declared.OWNER),
+            new UsersView.Binding.Current());
+    UsersView.Declared unborn =
+        new UsersView.Declared(
+            "c",
+            Principal.user("new", "shop"),
+            List.of(),
+            List.of(),
+            List.of(),
+            new UsersView.Binding.Outdated(false));
+    scene.declares("a", APP).add(replaced).stored("b", ALT).add(unborn).declares("clerk", CLERK);
+    scene.ready("d", Principal.user("kept", "shop"));
+
+    assertThat(scene.view().lost()).map(UsersView.Declared::secret).containsExactly("a", "b");
+  }
+
+  @Test
   void aSecondSecretTakesNoUserFromTheFirst() {
     scene.declares("b", APP).ready("a", APP).declares("d", ALT).stored("c", ALT).unusable("c");
     assertThat(scene.changes()).isEmpty();

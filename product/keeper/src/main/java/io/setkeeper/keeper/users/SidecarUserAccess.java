@@ -182,10 +182,14 @@ public final class SidecarUserAccess implements UserAccess {
     HostPort primary = task.source().orElse(mongod);
     mongods().keepOnly(Set.of(primary));
     StoredUsers stored = mongods().users(primary, declarations, passwords);
-    marked = stored.reclaim(declarations, marked);
     ConnectionSecrets connections =
         new ConnectionSecrets(
             secrets, statefulSet, task.address(), mongods().trustedCertificates());
+    marked =
+        stored.reclaim(
+            declarations,
+            marked,
+            it -> connections.state(it, () -> false) instanceof Binding.Current);
     UsersView view =
         beforeFirstUser(credentials, stored.hasUsers())
             .orElseGet(() ->

@@ -56,6 +56,7 @@ public final class Problems {
             it.is(
                 StatusCode.PASSWORD_REJECTED,
                 StatusCode.SIDECAR_ROLE_MISSING,
+                StatusCode.USER_LOST,
                 StatusCode.JOB_STRANDED))
         .map(it -> it.object() + ": " + it.cause());
   }

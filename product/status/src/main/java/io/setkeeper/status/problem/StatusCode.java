@@ -94,6 +94,7 @@ public enum StatusCode implements DiagnosticCode {
   TLS_UNKNOWN("It is unknown whether TLS is required"),
   UNHEALTHY("A replica set is not healthy, and its objects show no cause"),
   UNREADABLE("The CLI can't read an object or query a server"),
+  USER_LOST("A declared user was dropped or replaced, so its applications can't authenticate"),
   WRITES_ROLLED_BACK("A member has rolled back writes in the last seven days");
 
   private final String meaning;
