@@ -106,10 +106,14 @@ record CopySourceReader(
     boolean hasIdentity = identity.isPresent();
     boolean runsWithoutKeys =
         !request.keep() && own.filter(it -> it.secret().keys().isEmpty()).isPresent();
+    // An Azure identity can't let a namespace only read, so it trusts this one only on request.
+    boolean needsGrant = identity.equals(Optional.of("azure:"));
+    boolean prefersIdentity =
+        runsWithoutKeys && (!needsGrant || choice.restore().into().isPresent());
     boolean mayUseIdentity =
         identity.filter(address.text()::startsWith).isPresent()
             && !request.keep()
-            && (keys.isEmpty() || runsWithoutKeys);
+            && (keys.isEmpty() || prefersIdentity);
     String namespace =
         choice
             .restore()
@@ -125,7 +129,10 @@ record CopySourceReader(
             || (runsWithoutKeys && choice.restore().serviceAccount().isPresent());
     if (hasIdentity && !usesIdentity && !request.keep()) {
       notes.accept(
-          "Note: the pods' cloud identity is not tested. For that, omit --from and --into");
+          "Note: the pods' cloud identity is not tested. For that, omit --from"
+              + (needsGrant
+                  ? ", let it trust the namespace %s, and add --into %<s".formatted(trusted)
+                  : " and --into"));
     } else if (runsWithoutKeys && !usesIdentity && !keys.isEmpty()) {
       notes.accept(
           "Note: the pods get this command's storage keys. To test an identity instead: --service-account NAME");

@@ -89,7 +89,8 @@ class CloudStorageIT {
       assertThat(terminal.type(STATUS)).contains(into);
       assertThat(terminal.run(restore).err()).contains(into);
       try (TestSet copy = TestSet.existing(target, members.namespace() + "-restore", "shop")) {
-        terminal.type(restore + into);
+        assertThat(terminal.type(restore + into))
+            .contains("no backups until its cloud identity may write");
         hasTheOrders(ReferenceSet.of(copy));
         TestSet.patiently("the refusal of the restored set's backups")
             .pollInterval(Duration.ofSeconds(3))

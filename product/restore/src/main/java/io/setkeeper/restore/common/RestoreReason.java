@@ -72,6 +72,7 @@ public enum RestoreReason implements StepReason.Code {
   READ_SECRET("secret key"),
   WITHOUT_BACKUPS("kind"),
   WITH_BACKUPS(""),
+  BACKUPS_NEED_GRANT("place"),
   SEPARATE_BACKUPS("suffix"),
   STORED_KEYS("secret names"),
   KEYS_RENEWED("secret"),

@@ -10,7 +10,10 @@ import io.setkeeper.engine.wording.Wording;
 import io.setkeeper.manifests.UnusableManifest;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.CloudIdentity;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.pod.BackupIdentity;
+import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.users.DeclarationSecrets;
 import io.setkeeper.manifests.users.SecretData;
@@ -103,7 +106,10 @@ public record RestoredService(MongoDeployment deployment, MongodAccess access) {
             .map(it ->
                 SeparateRepository.suffixIn(it.tree())
                     .map(suffix -> RestoreReason.SEPARATE_BACKUPS.with(suffix))
-                    .orElseGet(RestoreReason.WITH_BACKUPS::with))
+                    .orElseGet(() ->
+                        mayOnlyRead(it)
+                            ? RestoreReason.BACKUPS_NEED_GRANT.with(deployment.namespace())
+                            : RestoreReason.WITH_BACKUPS.with()))
             .orElseGet(() ->
                 RestoreReason.WITHOUT_BACKUPS.with(
                     deployment.clusterName().isPresent() ? "cluster" : "replica set")));
@@ -128,6 +134,16 @@ public record RestoredService(MongoDeployment deployment, MongodAccess access) {
                     .with(it)));
     return Stream.concat(PausedTtl.of(deployment).stream(), notes.stream().map(this::text))
         .toList();
+  }
+
+  /**
+   * Unless its owner has granted more, a cloud identity can't write from the namespace for
+   * restores.
+   */
+  private boolean mayOnlyRead(Container backup) {
+    String namespace = deployment.namespace();
+    return BackupIdentity.storage(backup).isPresent()
+        && CloudIdentity.restoreNamespace(namespace).equals(namespace);
   }
 
   private Stream<String> users() {
