@@ -1,6 +1,7 @@
 package io.setkeeper.cli.create;
 
 import io.setkeeper.authoring.checklist.Checklist;
+import io.setkeeper.authoring.create.ManifestDirectory;
 import io.setkeeper.authoring.files.GitFiles;
 import io.setkeeper.authoring.files.Kustomization;
 import io.setkeeper.authoring.files.SourceFile;
@@ -153,7 +154,15 @@ public final class CheckCommand implements Callable<Integer> {
       streams.err().println("Only the files are checked, without the kustomization. " + remedy);
     }
     Requirements.checkSets(objects);
-    inGit = GitFiles.findings(files, objects);
+    List<SourceFile> kept =
+        SourceReader.read(ManifestDirectory.unreadSecrets(paths, files)).stream()
+            .filter(GitFiles::wouldAdd)
+            .toList();
+    inGit =
+        Stream.concat(
+                GitFiles.findings(files, objects).stream(),
+                GitFiles.findings(kept, SourceReader.objects(kept, namespace)).stream())
+            .toList();
     return objects;
   }
 

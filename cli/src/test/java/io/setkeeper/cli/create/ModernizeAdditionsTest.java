@@ -9,6 +9,7 @@ import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.server.manifest.Manifests;
 import io.setkeeper.server.manifest.SandboxSecrets;
+import io.setkeeper.system.FileTree;
 import io.setkeeper.testkit.Run;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -159,6 +160,32 @@ class ModernizeAdditionsTest {
 
       assertThat(BackupContainer.in(objects.getLast().object()).isPresent()).isEqualTo(has);
     }
+  }
+
+  @Test
+  void checkNamesAPrivateFileThatGitTracksAndNoIgnoredSecretIsCopied() throws IOException {
+    git("init");
+    run(CREATE + "-o", "shop").succeeded();
+    assertThat(run("check", "shop").out()).doesNotContain("Git");
+
+    git("add --force shop/private/secrets.yaml");
+    assertThat(run("check", "shop").out()).contains("Secret shop-auth", "Git does not ignore");
+
+    Files.copy(directory.resolve("shop/private/secrets.yaml"), directory.resolve("shop/keys.yaml"));
+    Files.writeString(directory.resolve(".gitignore"), "shop/keys.yaml");
+    assertThat(run("modernize -o " + directory.resolve("copy"), "shop").err())
+        .contains("keys.yaml to a file that Git does not ignore");
+    assertThat(directory.resolve("copy")).doesNotExist();
+  }
+
+  @Test
+  void aRepositoryIsRefusedForBackupsWhoseSecretAFreshCloneLacks() throws IOException {
+    run(CREATE + "-o", "shop").succeeded();
+    FileTree.delete(directory.resolve("shop/private"));
+    String command = "modernize --in-place --backup=s3:s3.example.org/other";
+
+    assertThat(run(command, "shop").err()).contains("--backup can't take effect");
+    run(command + " --backup-keep=30d", "shop").succeeded();
   }
 
   private String git(String words) throws IOException {

@@ -1,9 +1,11 @@
 package io.setkeeper.authoring.create;
 
+import io.setkeeper.authoring.files.GitFiles;
 import io.setkeeper.authoring.files.SourceFile;
 import io.setkeeper.authoring.files.SourceReader;
 import io.setkeeper.authoring.files.SourceWriter;
 import io.setkeeper.manifests.UnusableManifest;
+import io.setkeeper.manifests.drift.SecretPatch;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.modernize.Note;
 import io.setkeeper.manifests.modernize.Source;
@@ -194,7 +196,7 @@ public record ManifestDirectory(Path path) {
   public static List<Note> save(
       List<SourceFile> sources, List<Source> texts, Optional<Path> output) {
     if (output.isPresent()) {
-      sources.forEach(ManifestDirectory::refusePrivate);
+      sources.forEach(ManifestDirectory::refuseIgnored);
     }
     Deque<Path> made = new ArrayDeque<>();
     List<Note> notes = new ArrayList<>();
@@ -239,10 +241,14 @@ public record ManifestDirectory(Path path) {
     return added;
   }
 
-  private static void refusePrivate(SourceFile source) {
+  private static void refuseIgnored(SourceFile source) {
     Path file = source.path().orElseThrow().toAbsolutePath().normalize();
-    if (file.resolveSibling("").endsWith("private")
-        && Files.exists(file.resolveSibling(".gitignore"))) {
+    boolean isPrivate =
+        file.resolveSibling("").endsWith("private")
+            && Files.exists(file.resolveSibling(".gitignore"));
+    if (isPrivate
+        || (secretsOf(source.source()).anyMatch(it -> SecretPatch.hasCredentials(it.tree()))
+            && GitFiles.ignores(source))) {
       throw new CommandException(
           "-o would copy the Secrets of %s to a file that Git does not ignore"
               .formatted(source.source().name()),

@@ -18,6 +18,17 @@ public final class GitFiles {
    * a work tree, and on a machine without Git, it does neither.
    */
   public static boolean wouldAdd(SourceFile source) {
+    return lists(source, "--cached", ":(literal,attr:!filter)");
+  }
+
+  /** Whether a file is in a work tree, and Git ignores it or stores it only through a filter. */
+  public static boolean ignores(SourceFile source) {
+    return !wouldAdd(source)
+        && (lists(source, "--cached", ":(literal)") || lists(source, "--ignored", ":(literal)"));
+  }
+
+  /** Whether {@code git ls-files} prints a file. */
+  private static boolean lists(SourceFile source, String option, String magic) {
     if (source.path().isEmpty()) {
       return false;
     }
@@ -29,11 +40,11 @@ public final class GitFiles {
                 "-c",
                 "core.fsmonitor=false",
                 "ls-files",
-                "--cached",
+                option,
                 "--others",
                 "--exclude-standard",
                 "--",
-                ":(literal,attr:!filter)" + file.getFileName())
+                magic + file.getFileName())
             .directory(file.resolveSibling(".").toFile())
             .redirectError(ProcessBuilder.Redirect.DISCARD);
     try {

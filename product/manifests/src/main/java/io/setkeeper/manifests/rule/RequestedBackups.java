@@ -39,9 +39,15 @@ public record RequestedBackups(Bundle kept) implements Rule.OfSet {
       return Stream.empty();
     }
     BackupOptions wanted = options.backup().get();
-    if (repository(set, container.get(), bundle)
-        .filter(it -> !it.equals(wanted.repository()))
-        .isPresent()) {
+    Optional<String> repository = repository(set, container.get(), bundle);
+    // These two options need --backup to name the present repository.
+    if (repository.isEmpty() && wanted.keep().isEmpty() && options.backupIdentity().isEmpty()) {
+      throw new UnusableManifest(
+          "%s has backups already, whose Secret is not among the files, so --backup can't take effect"
+              .formatted(set.item()),
+          "Omit --backup. To move them: setkeeper backup move (docs/backup/repositories.md)");
+    }
+    if (repository.filter(it -> !it.equals(wanted.repository())).isPresent()) {
       throw new UnusableManifest(
           "%s has backups in another repository than that of --backup".formatted(set.item()),
           "To move them: setkeeper backup move (docs/backup/repositories.md)");
