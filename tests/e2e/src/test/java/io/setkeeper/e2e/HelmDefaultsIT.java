@@ -81,8 +81,12 @@ class HelmDefaultsIT {
               "helm get manifest shop -n shop | setkeeper check - -n shop --context prod");
 
       System.out.println(checked);
-      assertThat(checked.lines().filter(it -> it.matches(" +unmet .*")))
-          .allMatch(it -> it.matches(" +unmet +(Monitoring|Second repository|Rehearsal).*"));
+      // The reference set lacks the same on this cluster, whose image of MongoDB has no patch
+      // version.
+      assertThat(checked.lines().filter(it -> it.matches(" +UNMET .*")))
+          .isNotEmpty()
+          .allMatch(it ->
+              it.matches(" +UNMET +(MongoDB version|Monitoring|Second repository|Rehearsal).*"));
       assertThat(
               List.of(
                   "Authentication", "TLS", "Certificate renewal", "Application user", "Backups"))
@@ -94,6 +98,10 @@ class HelmDefaultsIT {
         assertThat(ReferenceSet.of(copy).database("shop").getCollection("orders").countDocuments())
             .isOne();
       }
+
+      terminal.type(new Page("docs/operate/stop.md").block("sh", "helm uninstall"));
+      assertThat(set.kubectl().ok("get", "all,secrets,pvc,leases,configmaps", "-o", "name").lines())
+          .containsExactlyInAnyOrder("configmap/kube-root-ca.crt", "secret/shop-backup");
     } finally {
       target.kubectl().ok("delete", "--ignore-not-found", "-f", kinds);
     }

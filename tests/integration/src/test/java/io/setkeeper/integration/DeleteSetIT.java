@@ -44,8 +44,7 @@ class DeleteSetIT {
     assertThat(shell.ok(LIST)).contains("data-shop-0", "shop-setkeeper", "secret/shop-migrator");
     String command =
         Printed.block(
-                Files.readString(Checkout.ROOT.resolve("docs/operate/stop.md")),
-                "kubectl delete pvc")
+                Files.readString(Checkout.ROOT.resolve("docs/operate/stop.md")), "shop/private")
             .replace(" --context prod", "");
 
     shell.ok(command);
