@@ -69,14 +69,27 @@ class ShardedRehearsalIT {
             """);
 
     // The script inherits the command's standard input, which must not be the test runner's.
+    Cli process = new Cli(setkeeper.program(), setkeeper.place(), Duration.ofMinutes(15));
+    Path futile =
+        Files.writeString(set.directory().resolve("futile.js"), "db.persons.deleteMany({})");
+    Run closed =
+        process.run(
+            "rehearse",
+            "--keep",
+            "--into=staging",
+            "--scrub=" + futile,
+            "--output-dir=" + set.directory().resolve("staging"));
+    assertThat(closed.exitCode()).as("%s", closed).isOne();
+    assertThat(closed.out())
+        .contains("has not changed, deleted or dropped anything", "closed to applications");
+
     String said =
-        new Cli(setkeeper.program(), setkeeper.place(), Duration.ofMinutes(15))
-            .ok(
-                "rehearse",
-                "--keep",
-                "--into=staging",
-                "--scrub=" + scrub,
-                "--output-dir=" + set.directory().resolve("staging"));
+        process.ok(
+            "rehearse",
+            "--keep",
+            "--into=staging",
+            "--scrub=" + scrub,
+            "--output-dir=" + set.directory().resolve("staging"));
 
     System.out.println(said);
     assertThat(said)
