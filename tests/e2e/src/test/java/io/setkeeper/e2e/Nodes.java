@@ -148,6 +148,14 @@ final class Nodes implements AutoCloseable {
     return Run.ok(command("check"));
   }
 
+  /** Runs a script on a pod's node, in the directory of the pod's only persistent volume. */
+  String inVolume(Pod pod, String script) {
+    String volume =
+        "/var/lib/kubelet/pods/%s/volumes/kubernetes.io~local-volume/*"
+            .formatted(pod.getMetadata().getUid());
+    return Run.ok(command("exec", nodeOf(pod), "sh", "-ec", "cd %s; %s".formatted(volume, script)));
+  }
+
   private void workers(String... arguments) {
     Run.ok(command(arguments));
   }

@@ -348,7 +348,7 @@ class RehearsalIT {
 
     assertThat(terminal.type("grep -rlF %s setkeeper-saved".formatted(PersonalData.MARKER)))
         .contains(".bson");
-    assertThat(search(shop, member, "/data/db/rollback")).isEmpty();
+    assertThat(search(shop, member, "rollback")).isEmpty();
   }
 
   /** Returns a cluster time at which the data has the marker. A rollback saves it in files, too. */
@@ -385,7 +385,7 @@ class RehearsalIT {
                 .anyMatch(Seen::writable));
     nodes.heal(nodes.nodeOf(primary));
     TestSet.patiently("the rollback")
-        .until(() -> search(shop, primary, "/data/db/rollback").contains(PersonalData.MARKER));
+        .until(() -> search(shop, primary, "rollback").contains(PersonalData.MARKER));
     terminal.type("setkeeper status -n shop --context prod --wait");
     return primary;
   }
@@ -398,22 +398,18 @@ class RehearsalIT {
     assertThat(PersonalData.readAt(administrator, before)).doesNotContain(PersonalData.MARKER);
     // What is only in the cache would be in no file.
     var _ = administrator.getDatabase("admin").runCommand(new Document("fsync", 1));
-    assertThat(search(set, member, "/data/db")).containsExactly(PersonalData.KEPT);
+    assertThat(search(set, member, ".")).containsExactly(PersonalData.KEPT);
   }
 
-  /** Which of the two values the files in a directory of a member have. Its image has no grep. */
+  /** Which of the two values the files in a directory of a member's present volume have. */
   private List<String> search(ReferenceSet set, Pod member, String path) {
-    Run run =
-        terminal.run(
-            "{ kubectl exec %s -c mongo --namespace=%s -- find %s -type f -exec cat {} + || true; } | grep -aoF -e %s -e %s | sort -u"
-                .formatted(
-                    member.getMetadata().getName(),
-                    set.members().namespace(),
-                    path,
-                    PersonalData.MARKER,
-                    PersonalData.KEPT));
-    System.out.print(run.err());
-    return run.out().lines().toList();
+    return nodes
+        .inVolume(
+            set.members().pod(member.getMetadata().getName()),
+            "test ! -e %s || grep -raohF -e %s -e %s %1$s | sort -u"
+                .formatted(path, PersonalData.MARKER, PersonalData.KEPT))
+        .lines()
+        .toList();
   }
 
   private static Document read(ReferenceSet set, MongoCredential user) {
