@@ -155,9 +155,10 @@ public final class CheckCommand implements Callable<Integer> {
     }
     Requirements.checkSets(objects);
     List<SourceFile> kept =
-        SourceReader.read(ManifestDirectory.unreadSecrets(paths, files)).stream()
-            .filter(GitFiles::wouldAdd)
-            .toList();
+        SourceReader.read(
+            ManifestDirectory.unreadSecrets(paths, files).stream()
+                .filter(it -> GitFiles.wouldAdd(Path.of(it)))
+                .toList());
     inGit =
         Stream.concat(
                 GitFiles.findings(files, objects).stream(),

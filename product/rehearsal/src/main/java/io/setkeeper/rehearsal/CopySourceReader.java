@@ -133,6 +133,10 @@ record CopySourceReader(
               + (needsGrant
                   ? ", let it trust the namespace %s, and add --into %<s".formatted(trusted)
                   : " and --into"));
+    } else if (needsGrant && usesIdentity && choice.restore().into().isEmpty()) {
+      notes.accept(
+          "Note: the restore fails unless the cloud identity trusts the namespace %s: docs/backup/cloud-identity.md#restore"
+              .formatted(trusted));
     } else if (runsWithoutKeys && !usesIdentity && !keys.isEmpty()) {
       notes.accept(
           "Note: the pods get this command's storage keys. To test an identity instead: --service-account NAME");

@@ -248,7 +248,7 @@ public record ManifestDirectory(Path path) {
             && Files.exists(file.resolveSibling(".gitignore"));
     if (isPrivate
         || (secretsOf(source.source()).anyMatch(it -> SecretPatch.hasCredentials(it.tree()))
-            && GitFiles.ignores(source))) {
+            && GitFiles.ignores(file))) {
       throw new CommandException(
           "-o would copy the Secrets of %s to a file that Git does not ignore"
               .formatted(source.source().name()),

@@ -18,21 +18,23 @@ public final class GitFiles {
    * a work tree, and on a machine without Git, it does neither.
    */
   public static boolean wouldAdd(SourceFile source) {
-    return lists(source, "--cached", ":(literal,attr:!filter)");
+    return source.path().filter(GitFiles::wouldAdd).isPresent();
+  }
+
+  /** The same for a file that need not be readable. */
+  public static boolean wouldAdd(Path file) {
+    return lists(file, "--cached", ":(literal,attr:!filter)");
   }
 
   /** Whether a file is in a work tree, and Git ignores it or stores it only through a filter. */
-  public static boolean ignores(SourceFile source) {
-    return !wouldAdd(source)
-        && (lists(source, "--cached", ":(literal)") || lists(source, "--ignored", ":(literal)"));
+  public static boolean ignores(Path file) {
+    return !wouldAdd(file)
+        && (lists(file, "--cached", ":(literal)") || lists(file, "--ignored", ":(literal)"));
   }
 
   /** Whether {@code git ls-files} prints a file. */
-  private static boolean lists(SourceFile source, String option, String magic) {
-    if (source.path().isEmpty()) {
-      return false;
-    }
-    Path file = source.path().get().toAbsolutePath();
+  private static boolean lists(Path path, String option, String magic) {
+    Path file = path.toAbsolutePath();
     ProcessBuilder command =
         new ProcessBuilder(
                 "git",

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  *
  * <ul>
  *   <li>A principal gets its mark in the command that creates it. One without a mark is a person's,
- *       and is never changed.
+ *       and is never changed, unless it has replaced one with a mark.
  *   <li>A user is updated in place. Dropping it would end the permissions of its open connections.
  *   <li>A connection Secret is written when a majority has the user, so no election takes back
  *       credentials that an application has got.

@@ -83,7 +83,7 @@ public record RequestedBackups(Bundle kept) implements Rule.OfSet {
         editor ->
             PodEditor.env(editor.pod().backup().orElseThrow().tree().asObject())
                 .put(PodEditor.variable(Retention.VARIABLE, keep)),
-        "the backups' retention " + keep,
+        "the retention %s for the backups, which stay in their repository".formatted(keep),
         "requested with --backup-keep");
   }
 }

@@ -309,7 +309,7 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
       case BEGIN_SWITCH -> beginSwitch(state, observe(state));
       case MOVE_VOLUMES -> moveVolumes(state, observe(state));
       case AWAIT_HEALTH -> awaitHealth(state);
-      case DISCARD -> discard(state);
+      case DISCARD -> rescue().beforeSpare(spare(state).recorded()).orElseGet(() -> discard(state));
       case NONE -> new StepResult.Done(summary(found));
     };
   }
@@ -351,7 +351,7 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
     }
     List<StepReason> warnings = new ArrayList<>(InPlacePlan.changedTemplates(goal(), state, seen));
     // Only a running pod can hand them out. The volumes stay, so a failure stops only --finish.
-    warnings.addAll(rescue().save(seen.podsOf(seen.sets()).toList()).all());
+    warnings.addAll(rescue().saveReported(seen.podsOf(seen.sets()).toList()).all());
     VolumeSwitch volumes = new VolumeSwitch(state, seen);
     boolean asks =
         hidesTime || (request instanceof InPlaceRequest.Forward forward && !forward.isConfirmed());
@@ -383,6 +383,8 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
       if (revocations.isPresent()) {
         return client.perform(revocations.get());
       }
+      // No record would tell --finish of these files.
+      warnings.addAll(rescue().saveUnreported(seen.podsOf(seen.sets()).toList()).notesOrRefuse());
     }
     oplogs.beforeSwitch(state, goal(), seen);
     return perform(step, warnings);

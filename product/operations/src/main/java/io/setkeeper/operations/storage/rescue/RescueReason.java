@@ -16,6 +16,7 @@ public enum RescueReason implements StepReason.Code {
   UNARCHIVED("pods time"),
   UNATTENDED_OPLOG("pod time"),
   SPARE_NOT_SAVED("claim directory rollback"),
+  SPARE_UNCONFIRMED("claim"),
   SPARE_UNARCHIVED("claim time");
 
   private final String facts;

@@ -86,20 +86,28 @@ public record SpareVolume(
    * @param archived its end when the switch began
    */
   private Optional<Long> earlyEnd(long archived) {
-    BackupReport report = SetBackups.report(pods.stream());
     Optional<Long> listed =
-        report.earlier().stream()
+        SetBackups.report(pods.stream()).earlier().stream()
             .filter(it -> it.seconds().has(archived))
             .map(it -> it.seconds().to())
             .max(Long::compare);
     long end = listed.orElse(archived);
-    Optional<Long> running = second(Annotations.RUNNING_UNTIL);
-    boolean isUnreadable =
-        report.windows().isEmpty() && report.earlier().isEmpty() && !report.trouble().isEmpty();
     boolean isEarly =
-        running.isPresent() && (listed.isPresent() || isUnreadable)
-            ? end < running.get() - IDLE_SECONDS
+        listed.isPresent() && second(Annotations.RUNNING_UNTIL).isPresent()
+            ? precedesSwitch(end)
             : end == archived && ReportText.hasStopped(new Window(end, end), Meta.created(pvc));
     return isEarly ? Optional.of(end) : Optional.empty();
+  }
+
+  /** Whether that report is needed, and the members have not read the repository yet. */
+  boolean awaitsReport() {
+    BackupReport report = SetBackups.report(pods.stream());
+    return second(Annotations.ARCHIVED_UNTIL).filter(this::precedesSwitch).isPresent()
+        && report.windows().isEmpty()
+        && report.earlier().isEmpty();
+  }
+
+  private boolean precedesSwitch(long end) {
+    return second(Annotations.RUNNING_UNTIL).filter(it -> end < it - IDLE_SECONDS).isPresent();
   }
 }

@@ -44,6 +44,9 @@ public final class VolumeRescue {
   /** The subjects that were saved or given up, and reported. */
   private final Set<String> settled = new HashSet<>();
 
+  /** By pod, the subject whose search has failed, and gets another attempt before the deletion. */
+  private final Map<String, String> unsearched = new HashMap<>();
+
   /** By pod, the last second that it had when the wait for the archive began. */
   private final Map<String, Long> awaited = new HashMap<>();
 
@@ -155,37 +158,46 @@ public final class VolumeRescue {
 
   /** Saves these pods' rollback files, unless this command has already settled them. */
   public Findings save(List<JsonNode> pods) {
-    Findings all = Findings.NONE;
-    for (RollbackFiles files : files(pods)) {
-      all = all.and(once(files, this::save));
-    }
+    return saveReported(pods).and(saveUnreported(pods));
+  }
+
+  /** The part of {@link #save} for the files that the pods report. */
+  public Findings saveReported(List<JsonNode> pods) {
+    return once(files(pods), this::save);
+  }
+
+  /** The part of {@link #save} that searches the volumes of the other pods. */
+  public Findings saveUnreported(List<JsonNode> pods) {
     if (!searches || options.directory().isEmpty()) {
-      return all;
+      return Findings.NONE;
     }
-    for (JsonNode pod : pods) {
-      Optional<RollbackFiles> files =
-          RollbackFiles.unreported(pod).filter(it -> it.obstacle().isEmpty());
-      if (files.isPresent()) {
-        all = all.and(once(files.get(), this::saveIfAny));
+    return once(
+        pods.stream()
+            .flatMap(it -> RollbackFiles.unreported(it).stream())
+            .filter(it -> it.obstacle().isEmpty())
+            .toList(),
+        this::saveIfAny);
+  }
+
+  private Findings once(List<RollbackFiles> subjects, Function<RollbackFiles, Findings> rescue) {
+    Findings all = Findings.NONE;
+    for (RollbackFiles files : subjects) {
+      Findings found = settled.contains(files.name()) ? Findings.NONE : rescue.apply(files);
+      if (found.obstacles().isEmpty()) {
+        settled.add(files.name());
       }
+      all = all.and(found);
     }
     return all;
   }
 
-  private Findings once(RollbackFiles files, Function<RollbackFiles, Findings> rescue) {
-    Findings found = settled.contains(files.name()) ? Findings.NONE : rescue.apply(files);
-    if (found.obstacles().isEmpty()) {
-      settled.add(files.name());
-    }
-    return found;
-  }
-
   private Findings saveIfAny(RollbackFiles files) {
+    String pod = files.member().pod();
     try {
       return files.exist(containers) ? save(files) : Findings.NONE;
     } catch (IOException e) {
-      return note(
-          RescueReason.NOT_SEARCHED.with(files.member().pod(), String.valueOf(e.getMessage())));
+      unsearched.put(pod, files.name());
+      return note(RescueReason.NOT_SEARCHED.with(pod, String.valueOf(e.getMessage())));
     } catch (InterruptedException _) {
       return interrupted(files);
     }
@@ -240,9 +252,21 @@ public final class VolumeRescue {
         .reduce(Findings.NONE, Findings::and);
   }
 
+  /** The wait until it is known whether those volumes' last writes are archived. */
+  public Optional<StepResult> beforeSpare(List<SpareVolume> volumes) {
+    var _ = ofSpare(volumes).notesOrRefuse();
+    return volumes.stream()
+        .filter(it -> !options.discardsUnsaved() && it.awaitsReport())
+        .findFirst()
+        .map(
+            it -> new StepResult.Waiting(RescueReason.SPARE_UNCONFIRMED.with(Json.name(it.pvc()))));
+  }
+
   /** The step that must precede the deletion of a pod's volume; empty if it may go now. */
   public Optional<StepResult> before(ObservedSet set, String pod, UnarchivedOplog.Starts starts) {
+    Optional.ofNullable(unsearched.get(pod)).ifPresent(settled::remove);
     Findings found = save(pods(set, List.of(pod))).and(awaitArchive(set, pod, starts));
+    unsearched.remove(pod);
     return found.notes().isEmpty()
         ? found.obstacles().stream().findFirst().map(StepResult.Waiting::new)
         : Optional.of(new StepResult.Running(found.notes(), Duration.ZERO));

@@ -321,7 +321,7 @@ public final class SpreadProcedure implements SetProcedure {
   private Optional<StepReason> saveRollbackFiles(Move move, ObservedSet set) {
     List<String> pods = move.way() == Move.Way.VOLUME ? List.of(move.pod()) : List.of();
     Optional<StepReason> failure =
-        rescue.save(VolumeRescue.pods(set, pods)).obstacles().stream().findFirst();
+        rescue.saveReported(VolumeRescue.pods(set, pods)).obstacles().stream().findFirst();
     failure.ifPresent(it -> ruledOut.put(move, it));
     return failure;
   }

@@ -320,6 +320,10 @@ class VolumeRescueTest {
   }
 
   private List<StepReason.Code> lostWithSpare(BackupReport atSwitch, BackupReport now) {
+    return codes(rescue(false).ofSpare(spare(atSwitch, now)).obstacles());
+  }
+
+  private List<SpareVolume> spare(BackupReport atSwitch, BackupReport now) {
     ObjectNode pvc =
         Json.parse(
             "{\"metadata\": {\"name\": \"data-db-2\", \"creationTimestamp\": \"1970-01-01T00:15:00Z\"}}");
@@ -331,7 +335,7 @@ class VolumeRescueTest {
     SpareVolume spare =
         new SpareVolume(
             "db-2", Fields.strings(recorded, "metadata", "annotations"), pvc, List.of(pod));
-    return codes(rescue(false).ofSpare(List.of(spare)).obstacles());
+    return List.of(spare);
   }
 
   @Test
@@ -369,7 +373,10 @@ class VolumeRescueTest {
     assertThat(lostWithSpare(reportUntil(800), earlierUntil(870))).isEmpty();
     assertThat(lostWithSpare(reportUntil(800), earlierUntil(800)))
         .containsExactly(RescueReason.SPARE_UNARCHIVED);
-    assertThat(lostWithSpare(reportUntil(800), BackupReport.NONE.withTrouble("no bucket")))
-        .containsExactly(RescueReason.SPARE_UNARCHIVED);
+
+    List<SpareVolume> unreported = spare(reportUntil(800), BackupReport.NONE);
+    assertThat(rescue(false).beforeSpare(unreported)).containsInstanceOf(StepResult.Waiting.class);
+    assertThat(rescue(true).beforeSpare(unreported)).isEmpty();
+    assertThat(rescue(false).beforeSpare(spare(reportUntil(800), earlierUntil(870)))).isEmpty();
   }
 }
