@@ -77,9 +77,10 @@ record FinalArchive(
       if (isArchived) {
         return alreadyArchived(stop, archived);
       }
+      OpTime from = start(backups, archived);
       if (stop.stoppedAt().isPresent()) {
         long second = completeThrough(stop.newest(), stop.stoppedAt().get());
-        upload(stored, archived, stop.newest(), OptionalLong.of(second));
+        upload(stored, from, stop.newest(), OptionalLong.of(second));
         // A restore refuses a target time in the future.
         var _ =
             Poll.of(Duration.ofMillis(100), OTHER_PARTS)
@@ -87,13 +88,24 @@ record FinalArchive(
         return complete(stop.newest());
       }
       OpTime committed = OplogTail.newest(mongod).orElse(OpTime.NONE);
-      if (committed.compareTo(archived) > 0) {
-        upload(stored, archived, committed, OptionalLong.empty());
+      if (committed.compareTo(from) > 0) {
+        upload(stored, from, committed, OptionalLong.empty());
       }
       return incomplete(stored.get(), stop.newest(), whyUnconfirmed);
     } catch (BackupFailure | MongoException e) {
       return incomplete(stored.get(), stop.newest(), FailureReason.of(e));
     }
+  }
+
+  /**
+   * The entry at which the upload begins. A base backup from just before the stop is ahead of the
+   * archive, and the time between the two can be restored only with these entries.
+   */
+  private OpTime start(Backups backups, OpTime reached) {
+    return backups
+        .archived(set)
+        .filter(end -> end.compareTo(reached) < 0 && OplogTail.hasHere(mongod, end))
+        .orElse(reached);
   }
 
   /** Uploads the committed entries of a replica set that keeps its majority without the pods. */

@@ -139,6 +139,7 @@ class OplogSourceIT {
           .as("the start of the new member's part of the archive")
           .isEqualTo(end);
       assertCompletesAnArchiveAtShutdown(repository, added, end, write(primary, 1));
+      assertLeavesNoGapBeforeANewBaseBackup(repository, primary);
     }
   }
 
@@ -251,6 +252,23 @@ class OplogSourceIT {
     assertThat(backups.reach(otherBase)).isBetween(last, OplogTail.newest(member).orElseThrow());
     assertThat(partial.message())
         .contains("after " + Instant.ofEpochSecond(backups.lastSecond(otherBase)));
+  }
+
+  /** The set stops after a base backup, and before the archive has reached it. */
+  private void assertLeavesNoGapBeforeANewBaseBackup(Repository repository, MongoClient primary)
+      throws InterruptedException {
+    OplogSegment segment = catalog.backups().segments().getLast();
+    Path files = directory.resolve("base");
+    BaseBackup earlier = repository.save(files, segment.set(), segment.to(), Optional.empty());
+    var _ = repository.save(files, segment.set(), write(primary, 1), Optional.empty());
+    OpTime last = write(primary, 1);
+
+    FinalArchiveResult result =
+        new FinalArchive(primary, List.of(), repository, segment.set(), directory.resolve("final"))
+            .run(new WriteStop.Result(last, Optional.of(Instant.now())), Backups.NONE);
+
+    assertThat(result.isComplete()).as(result.message()).isTrue();
+    assertThat(repository.list().reach(earlier)).isEqualTo(last);
   }
 
   /** The first connection fails. Choosing the member's own oplog then would record a gap. */
