@@ -92,8 +92,9 @@ public record SpareVolume(
             .map(it -> it.seconds().to())
             .max(Long::compare);
     long end = listed.orElse(archived);
+    boolean isExact = listed.isPresent() && second(Annotations.RUNNING_UNTIL).isPresent();
     boolean isEarly =
-        listed.isPresent() && second(Annotations.RUNNING_UNTIL).isPresent()
+        isExact
             ? precedesSwitch(end)
             : end == archived && ReportText.hasStopped(new Window(end, end), Meta.created(pvc));
     return isEarly ? Optional.of(end) : Optional.empty();
