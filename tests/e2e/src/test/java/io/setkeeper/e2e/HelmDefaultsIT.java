@@ -55,12 +55,13 @@ class HelmDefaultsIT {
         directory.resolve("kinds.yaml"),
         PROMETHEUS_KIND.formatted("PodMonitor", "podmonitors")
             + PROMETHEUS_KIND.formatted("PrometheusRule", "prometheusrules"));
+    // The variable is the checklist's remedy for a machine with Linux 6.19 or later.
     Files.writeString(
         directory.resolve("values.yaml"),
         HELM.block("yaml", "maxStorage")
                 .replaceFirst("image: \\S+", "image: " + target.keeperImage())
                 .replace("className: mongodb", "className: " + DiskFault.STORAGE_CLASS)
-            + "\nmongod: {image: '%s', resources: {requests: {cpu: 50m, memory: 2Gi}, limits: {memory: 2Gi}}}\n"
+            + "\nmongod: {image: '%s', env: {GLIBC_TUNABLES: glibc.pthread.rseq=1}, resources: {requests: {cpu: 50m, memory: 2Gi}, limits: {memory: 2Gi}}}\n"
                 .formatted(target.mongodImage())
             + Installation.SCHEDULING);
     String kinds = directory.resolve("kinds.yaml").toString();
@@ -81,12 +82,9 @@ class HelmDefaultsIT {
               "helm get manifest shop -n shop | setkeeper check - -n shop --context prod");
 
       System.out.println(checked);
-      // The reference set lacks the same on this cluster, whose image of MongoDB has no patch
-      // version.
       assertThat(checked.lines().filter(it -> it.matches(" +UNMET .*")))
           .isNotEmpty()
-          .allMatch(it ->
-              it.matches(" +UNMET +(MongoDB version|Monitoring|Second repository|Rehearsal).*"));
+          .allMatch(it -> it.matches(" +UNMET +(Monitoring|Second repository|Rehearsal).*"));
       assertThat(
               List.of(
                   "Authentication", "TLS", "Certificate renewal", "Application user", "Backups"))
