@@ -84,7 +84,7 @@ class CloudStorageIT {
       assertThat(terminal.type("setkeeper backup now -n shop --context prod"))
           .contains("identical");
 
-      String restore = "setkeeper restore shop -n shop --context prod --to latest --replicas 1";
+      String restore = "setkeeper restore shop -n shop --context prod --to latest";
       String into = " --into " + members.namespace() + "-restore";
       assertThat(terminal.type(STATUS)).contains(into);
       assertThat(terminal.run(restore).err()).contains(into);
