@@ -5,6 +5,7 @@ import io.setkeeper.cli.backup.BackupCommand;
 import io.setkeeper.cli.backup.BackupListCommand;
 import io.setkeeper.cli.backup.RehearseCommand;
 import io.setkeeper.cli.backup.RestoreCommand;
+import io.setkeeper.cli.backup.UndoCommand;
 import io.setkeeper.cli.change.DeleteCommand;
 import io.setkeeper.cli.change.DrainCommand;
 import io.setkeeper.cli.change.MaintainCommand;
@@ -49,6 +50,7 @@ import io.setkeeper.server.Dist;
 import io.setkeeper.server.train.Training;
 import io.setkeeper.server.train.TrainingRun;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -97,6 +99,7 @@ record Setkeeper(Environment environment) implements Streams.Root {
           KubeconfigCommand.class,
           BackupCommand.class,
           BackupListCommand.class,
+          UndoCommand.class,
           RestoreCommand.class,
           AtCommand.class,
           RehearseCommand.class,
@@ -117,6 +120,11 @@ record Setkeeper(Environment environment) implements Streams.Root {
           ControlCommand.class,
           TrainCommand.class,
           TrainingRunCommand.class);
+
+  @Override
+  public int run(List<String> arguments, PrintWriter out, PrintWriter err) {
+    return Main.run(arguments.toArray(String[]::new), environment.variables(), out, err);
+  }
 
   /**
    * The parser for some arguments. It has only the command that they name, if any: reading the

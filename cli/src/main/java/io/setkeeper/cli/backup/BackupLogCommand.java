@@ -25,8 +25,8 @@ import picocli.CommandLine.Option;
     name = "log",
     description = {
       "Searches the archived oplog for drops, renames, dropped indexes, and bursts of deletes or"
-          + " updates. It lists each with the command that brings back the state directly before"
-          + " it. It prints no documents, and changes no data.",
+          + " updates. It lists each with its changed fields, and the command that undoes"
+          + " it. It prints no values, and changes no data.",
       "Without --from, a pod searches, also in the writes that are not archived yet. "
           + KubernetesPermissions.WHICH_CLUSTER_TO_READ
     })
@@ -56,6 +56,9 @@ public final class BackupLogCommand implements Callable<Integer> {
   @Option(names = "--all", description = "Also lists routine bursts, such as those of a TTL index.")
   private boolean all;
 
+  @Option(names = "--inserts", description = "Also lists mass inserts.")
+  private boolean inserts;
+
   @Option(names = "--from", paramLabel = "REPOSITORY", description = FromOption.REPOSITORY)
   private Optional<String> from = Optional.empty();
 
@@ -65,7 +68,7 @@ public final class BackupLogCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     Instant start = Since.of(since, Instant.now(), ZoneId.systemDefault());
-    EventFilter filter = new EventFilter(new LogQuery(start, minimum), collection, all);
+    EventFilter filter = new EventFilter(new LogQuery(start, minimum, inserts), collection, all);
     Optional<Instant> cutoff = receivedBefore.with(from);
     if (from.isEmpty()) {
       return set.readingAny(

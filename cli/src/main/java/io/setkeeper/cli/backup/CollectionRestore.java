@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
 
 /** {@code setkeeper restore --collection}. */
 final class CollectionRestore implements RestoreMode {
-  private static final String PERMISSIONS =
+  static final String PERMISSIONS =
       "create, patch and delete on statefulsets.apps and configmaps, create and delete on"
           + " persistentvolumeclaims, delete on pods, get on pods/log, with --from get, create and delete on secrets, "
           + KubernetesPermissions.TO_READ;
@@ -47,7 +47,7 @@ final class CollectionRestore implements RestoreMode {
           "--any-node",
           "--new-ca");
 
-  private static final int CONFLICTS = 1;
+  static final int CONFLICTS = 1;
 
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command = CommandSpec.create();

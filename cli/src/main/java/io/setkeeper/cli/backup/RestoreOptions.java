@@ -39,8 +39,8 @@ final class RestoreOptions {
   static final String TIME =
       "The target time, including the writes of that second: '2026-12-17 14:03:07', 14:03:07 for"
           + " today, a timestamp from date or a log, or latest. The default time zone is this"
-          + " machine's. With before:SECONDS,INCREMENT, as backup log prints it, the restore stops"
-          + " directly before that oplog entry.";
+          + " machine's. With an event of backup log, or with before:SECONDS,INCREMENT, the restore"
+          + " stops directly before that event or oplog entry.";
 
   private static final Pattern NAMESPACE = Pattern.compile("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?");
   private static final Pattern ACCOUNT = Pattern.compile("[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?");

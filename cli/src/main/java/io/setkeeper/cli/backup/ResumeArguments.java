@@ -46,7 +46,7 @@ final class ResumeArguments {
     return words;
   }
 
-  private static List<String> words(OptionSpec option) {
+  static List<String> words(OptionSpec option) {
     String name = option.longestName();
     if (name.equals(ReceivedBeforeOption.NAME)) {
       return List.of(

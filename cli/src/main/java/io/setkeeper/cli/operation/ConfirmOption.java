@@ -15,7 +15,12 @@ public final class ConfirmOption {
 
   /** Answers the questions of an operation. */
   public Predicate<StepReason> about(OperationTarget target) {
-    return question -> yes || ask(Wording.about(target.deployment()).of(question));
+    return question -> confirms(Wording.about(target.deployment()).of(question));
+  }
+
+  /** Whether the user has agreed in advance, or does so now. */
+  public boolean confirms(String question) {
+    return yes || ask(question);
   }
 
   /** Whether the user agrees. Without a terminal, the answer is no. */

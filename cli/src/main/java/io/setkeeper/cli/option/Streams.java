@@ -2,6 +2,7 @@ package io.setkeeper.cli.option;
 
 import io.setkeeper.remote.Environment;
 import java.io.PrintWriter;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
@@ -14,6 +15,9 @@ public final class Streams {
   /** The root of a command line, which knows the variables of its call. */
   public interface Root {
     Environment environment();
+
+    /** Runs another command with the same variables, and returns its exit code. */
+    int run(List<String> arguments, PrintWriter out, PrintWriter err);
   }
 
   /** The environment variables. A parser without a {@link Root} has those of the process. */
@@ -21,6 +25,12 @@ public final class Streams {
     return spec.commandLine().getCommandSpec().root().userObject() instanceof Root root
         ? root.environment()
         : Environment.ofProcess();
+  }
+
+  /** Runs another command with these writers and variables, and returns its exit code. */
+  public int run(List<String> arguments) {
+    return ((Root) spec.commandLine().getCommandSpec().root().userObject())
+        .run(arguments, out(), err());
   }
 
   /** The standard output. */

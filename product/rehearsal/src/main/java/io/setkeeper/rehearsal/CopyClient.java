@@ -11,13 +11,9 @@ import io.setkeeper.core.users.Principal;
 import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
+import io.setkeeper.remote.connect.BackgroundProxies;
 import io.setkeeper.remote.connect.ClientCredentials;
 import io.setkeeper.remote.connect.ClientUri;
-import io.setkeeper.remote.connect.Connect;
-import io.setkeeper.remote.connect.ConnectReporter;
-import io.setkeeper.remote.connect.ProxyPorts;
-import java.io.PrintWriter;
-import java.io.Writer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,38 +28,19 @@ final class CopyClient implements AutoCloseable {
   static final String DATABASE = "setkeeper_rehearsal";
 
   private final RunningCopy copy;
-  private final Connect proxies;
+  private final BackgroundProxies proxies;
   private final String uri;
-  private final Thread follower;
   private final MongoClient client;
 
-  private CopyClient(RunningCopy copy, Connect proxies, String uri, ConnectReporter reporter) {
+  private CopyClient(RunningCopy copy, BackgroundProxies proxies) {
     this.copy = copy;
     this.proxies = proxies;
-    this.uri = uri;
-    this.follower =
-        Thread.ofPlatform().name("connect").daemon().start(() -> follow(proxies, reporter));
+    this.uri = proxies.uri();
     this.client = open(uri);
   }
 
   static CopyClient open(RunningCopy copy, MongoDeployment part) throws InterruptedException {
-    ConnectReporter silent =
-        new ConnectReporter(new PrintWriter(Writer.nullWriter()), Optional.empty(), false);
-    Connect proxies = Connect.open(part, copy.access(), new ProxyPorts(Optional.empty()));
-    try {
-      return new CopyClient(copy, proxies, proxies.untilReady(copy.timeout(), silent), silent);
-    } catch (RuntimeException | InterruptedException e) {
-      proxies.close();
-      throw e;
-    }
-  }
-
-  private static void follow(Connect proxies, ConnectReporter reporter) {
-    try {
-      proxies.stay(reporter);
-    } catch (InterruptedException closed) {
-      Thread.currentThread().interrupt();
-    }
+    return new CopyClient(copy, BackgroundProxies.open(part, copy.access(), copy.timeout()));
   }
 
   private MongoClient open(String address) {
@@ -132,12 +109,6 @@ final class CopyClient implements AutoCloseable {
   @Override
   public void close() {
     client.close();
-    follower.interrupt();
-    try {
-      follower.join();
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-    }
     proxies.close();
   }
 }

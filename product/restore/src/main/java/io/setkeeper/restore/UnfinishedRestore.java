@@ -118,7 +118,10 @@ public record UnfinishedRestore(
           case NEW_SET ->
               state.belongsToRehearsal() ? "Rehearsal with the data of" : "Unfinished restore to";
           case AT -> "Temporary set with the data of";
-          case COLLECTIONS -> "Unfinished restore of collections to";
+          case COLLECTIONS ->
+              state.isUndo()
+                  ? "Unfinished undo of the event at"
+                  : "Unfinished restore of collections to";
           case IN_PLACE -> "Unfinished in-place restore to";
         };
     return "%s %s, in namespace %s".formatted(what, state.time(), state.namespace());

@@ -1,10 +1,10 @@
 package io.setkeeper.backup.agent;
 
 import io.setkeeper.backup.agent.ArchiveTrouble.Step;
-import io.setkeeper.backup.task.FailureReason;
 import io.setkeeper.backup.task.Interruption;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.repository.BackupFailure;
+import io.setkeeper.repository.FailureReason;
 import io.setkeeper.repository.history.Backups;
 import io.setkeeper.repository.restic.Listener;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package io.setkeeper.backup.agent;
 
 import com.mongodb.MongoException;
-import io.setkeeper.backup.task.FailureReason;
 import io.setkeeper.backup.task.Interruption;
 import io.setkeeper.mongodb.backup.BaseBackupProgress;
 import io.setkeeper.repository.BackupFailure;
+import io.setkeeper.repository.FailureReason;
 import io.setkeeper.repository.history.Backups;
 import io.setkeeper.repository.history.BaseBackup;
 import io.setkeeper.repository.history.DueBackup;

@@ -1,7 +1,6 @@
 package io.setkeeper.backup.agent;
 
 import com.mongodb.MongoException;
-import io.setkeeper.backup.task.FailureReason;
 import io.setkeeper.backup.task.Interruption;
 import io.setkeeper.core.backup.Retention;
 import io.setkeeper.mongodb.backup.BackupCheckpoint;
@@ -10,6 +9,7 @@ import io.setkeeper.mongodb.backup.BackupRequest;
 import io.setkeeper.mongodb.backup.SidecarPaths;
 import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.repository.BackupFailure;
+import io.setkeeper.repository.FailureReason;
 import io.setkeeper.repository.history.Backups;
 import java.time.Duration;
 import java.time.Instant;

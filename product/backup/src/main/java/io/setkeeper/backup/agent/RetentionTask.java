@@ -2,9 +2,9 @@ package io.setkeeper.backup.agent;
 
 import com.mongodb.MongoException;
 import io.setkeeper.backup.agent.BackupCatalog.Maintenance;
-import io.setkeeper.backup.task.FailureReason;
 import io.setkeeper.core.backup.Retention;
 import io.setkeeper.repository.BackupFailure;
+import io.setkeeper.repository.FailureReason;
 import io.setkeeper.repository.history.Backups;
 import java.time.Duration;
 import java.time.Instant;

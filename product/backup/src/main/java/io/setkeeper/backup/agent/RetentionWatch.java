@@ -1,9 +1,9 @@
 package io.setkeeper.backup.agent;
 
-import io.setkeeper.backup.task.FailureReason;
 import io.setkeeper.backup.task.Interruption;
 import io.setkeeper.mongodb.backup.BackupLoss;
 import io.setkeeper.repository.BackupFailure;
+import io.setkeeper.repository.FailureReason;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,6 @@ package io.setkeeper.backup.agent;
 
 import io.setkeeper.backup.disk.DiskSpace;
 import io.setkeeper.backup.task.AbortedException;
-import io.setkeeper.backup.task.FailureReason;
 import io.setkeeper.backup.task.Interruption;
 import io.setkeeper.core.state.ExponentialBackoff;
 import io.setkeeper.mongodb.backup.SecondReport;
@@ -10,6 +9,7 @@ import io.setkeeper.mongodb.backup.Topology;
 import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.BackupSettings;
+import io.setkeeper.repository.FailureReason;
 import io.setkeeper.repository.history.CopyPlan;
 import io.setkeeper.repository.history.StoredSet;
 import io.setkeeper.repository.restic.Inventory;

@@ -1,6 +1,6 @@
 package io.setkeeper.backup.agent;
 
-import io.setkeeper.backup.task.FailureReason;
+import io.setkeeper.repository.FailureReason;
 
 /** Thrown if mongod can't open a new base backup. */
 final class UnusableBackupException extends RuntimeException {

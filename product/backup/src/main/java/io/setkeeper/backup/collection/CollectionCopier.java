@@ -2,11 +2,14 @@ package io.setkeeper.backup.collection;
 
 import com.mongodb.MongoCommandException;
 import com.mongodb.MongoException;
-import io.setkeeper.backup.task.FailureReason;
 import io.setkeeper.core.state.Plural;
 import io.setkeeper.repository.BackupFailure;
+import io.setkeeper.repository.FailureReason;
+import io.setkeeper.repository.collection.CatalogReader;
+import io.setkeeper.repository.collection.CollectionInfo;
 import io.setkeeper.repository.collection.CollectionName;
 import io.setkeeper.repository.collection.CollectionSelection;
+import io.setkeeper.repository.collection.LiveDeployment;
 import io.setkeeper.repository.collection.WorkerProtocol;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,7 +19,6 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.bson.BsonArray;
 import org.bson.BsonBoolean;
 import org.bson.BsonDocument;
 import org.bson.BsonString;
@@ -204,7 +206,7 @@ record CollectionCopier(
           "%s: building the indexes %s"
               .formatted(
                   target, shortened(indexes.stream().map(CollectionCopier::nameOf).toList())));
-      buildIndexes(temporary, indexes);
+      live.buildIndexes(temporary, indexes);
     }
     if (expiry.isPresent()) {
       live.write(
@@ -263,7 +265,7 @@ record CollectionCopier(
             .toList();
     indexes.forEach(it -> it.replace(CollectionInfo.TTL, CollectionInfo.LONGEST_TTL));
     if (!indexes.isEmpty()) {
-      buildIndexes(temporary, indexes);
+      live.buildIndexes(temporary, indexes);
     }
     live.write("admin", new BsonDocument("enableSharding", new BsonString(temporary.database())));
     live.write(
@@ -360,7 +362,7 @@ record CollectionCopier(
       }
       out.accept("%s: building the index %s".formatted(target, nameOf(index)));
       try {
-        buildIndexes(target, List.of(index));
+        live.buildIndexes(target, List.of(index));
         lines.add("%s: restored the index %s".formatted(target, nameOf(index)));
       } catch (MongoCommandException e) {
         lines.add(warning + FailureReason.of(e) + definition);
@@ -368,26 +370,6 @@ record CollectionCopier(
       }
     }
     return accepted;
-  }
-
-  /** The default commit quorum would wait for a member that is down. */
-  private void buildIndexes(CollectionName name, List<BsonDocument> indexes)
-      throws InterruptedException {
-    BsonArray specifications = new BsonArray();
-    for (BsonDocument index : indexes) {
-      BsonDocument specification = index.clone();
-      specification.keySet().removeAll(Set.of("ns", "v", "background"));
-      // Otherwise the index would inherit the collection's collation.
-      specification.putIfAbsent("collation", simpleCollation());
-      specifications.add(specification);
-    }
-    live.write(
-        name.database(),
-        command("createIndexes", name)
-            .append("indexes", specifications)
-            .append("ignoreUnknownIndexOptions", BsonBoolean.TRUE)
-            .append("commitQuorum", new BsonString("majority")));
-    live.awaitSecondaries();
   }
 
   private void dropTemporary() throws InterruptedException {

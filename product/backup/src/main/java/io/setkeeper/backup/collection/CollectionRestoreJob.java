@@ -4,15 +4,17 @@ import com.mongodb.MongoException;
 import com.mongodb.client.MongoClient;
 import io.setkeeper.backup.restore.RestoredVolume;
 import io.setkeeper.backup.task.AbortedException;
-import io.setkeeper.backup.task.FailureReason;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.mongodb.connection.DirectClient;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.BackupSettings;
+import io.setkeeper.repository.FailureReason;
 import io.setkeeper.repository.RestoreFailure;
 import io.setkeeper.repository.RestoreProtocol;
+import io.setkeeper.repository.collection.CatalogReader;
 import io.setkeeper.repository.collection.CollectionName;
 import io.setkeeper.repository.collection.CollectionSelection;
+import io.setkeeper.repository.collection.LiveDeployment;
 import io.setkeeper.repository.collection.WorkerProtocol;
 import io.setkeeper.system.FileTree;
 import java.io.IOException;
@@ -26,8 +28,9 @@ import java.util.stream.Stream;
 
 /**
  * The work of the pod that restores collections: it restores the deployment onto its own volume,
- * and copies the selected collections into the running one. Its last line is one of {@link
- * WorkerProtocol}. After a restart it resumes, or only repeats its report.
+ * and copies the selected collections into the running one. For an undo, it runs an {@link
+ * EvidenceJob} instead. Its last line is one of {@link WorkerProtocol}. After a restart it resumes,
+ * or only repeats its report.
  *
  * @param work a directory for the archived oplog
  */
@@ -49,11 +52,18 @@ public record CollectionRestoreJob(BackupSettings settings, Path work, Consumer<
       if (!RestoredVolume.isEmpty(Files.createDirectories(settings.data()))) {
         throw RestoreFailure.Code.OTHER_DATA.failure(RestoreProtocol.OTHER_DATA);
       }
+      CollectionSelection selection =
+          CollectionSelection.parse(settings.required(WorkerProtocol.SELECTION));
+      if (selection.undo().isPresent()) {
+        new EvidenceJob(data, directory.resolve("evidence"), work.resolve("restore-" + id), out)
+            .run(selection);
+        return;
+      }
       Optional<CopyReport> report = checkpoint.read(RESULT).map(CopyReport::of);
       if (report.isPresent()) {
         report.get().lines().forEach(out);
       } else {
-        report = restoreAndCopy(data, id);
+        report = restoreAndCopy(data, selection, id);
       }
       if (report.isPresent()) {
         checkpoint.write(RESULT, report.get().toDocument());
@@ -70,10 +80,9 @@ public record CollectionRestoreJob(BackupSettings settings, Path work, Consumer<
   }
 
   /** Returns empty if the copy has stopped. The restored data then stays for another attempt. */
-  private Optional<CopyReport> restoreAndCopy(RestoredData data, String id)
+  private Optional<CopyReport> restoreAndCopy(
+      RestoredData data, CollectionSelection selection, String id)
       throws IOException, InterruptedException {
-    CollectionSelection selection =
-        CollectionSelection.parse(settings.required(WorkerProtocol.SELECTION));
     CollectionName temporary = WorkerProtocol.temporary(selection, id);
     List<HostPort> hosts =
         Stream.of(settings.required(WorkerProtocol.HOSTS).split(",", -1))

@@ -1,10 +1,12 @@
 package io.setkeeper.backup.collection;
 
-import com.mongodb.MongoCommandException;
 import com.mongodb.client.MongoCollection;
 import com.mongodb.client.MongoCursor;
 import com.mongodb.client.model.Filters;
+import io.setkeeper.repository.collection.CatalogReader;
+import io.setkeeper.repository.collection.CollectionInfo;
 import io.setkeeper.repository.collection.CollectionName;
+import io.setkeeper.repository.collection.LiveDeployment;
 import io.setkeeper.system.Poll;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -19,16 +21,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.bson.BsonArray;
-import org.bson.BsonBinaryReader;
-import org.bson.BsonBinaryWriter;
 import org.bson.BsonDocument;
-import org.bson.BsonDocumentReader;
 import org.bson.BsonString;
-import org.bson.BsonValue;
 import org.bson.RawBsonDocument;
-import org.bson.io.BasicOutputBuffer;
-import org.bson.io.ByteBufferBsonInput;
 
 /**
  * The copy of one collection's documents into the running deployment. It only inserts, keeps the
@@ -43,16 +38,12 @@ final class DocumentCopy {
   private static final int DUPLICATE_KEY = 11000;
   private static final Pattern INDEX = Pattern.compile(" index: (.+?) (?:dup key|collation):");
 
-  /** Without this option, an empty timestamp becomes the current time. Old versions lack it. */
-  private static final String KEEP_TIMESTAMPS = "bypassEmptyTsReplacement";
-
   private final MongoCollection<RawBsonDocument> source;
   private final List<String> shardKey;
   private final LiveDeployment live;
   private final CollectionName target;
   private final boolean onlyMissing;
   private final Map<String, Long> rejected = new TreeMap<>();
-  private boolean keepsTimestamps = true;
   private long read;
   private long inserted;
   private long differing;
@@ -206,45 +197,12 @@ final class DocumentCopy {
 
   /** Inserts the documents, and returns the duplicate key errors. */
   private List<BsonDocument> insert(List<RawBsonDocument> documents) {
-    BsonDocument reply;
-    try {
-      reply = live.send(target.database(), insertCommand(documents));
-    } catch (MongoCommandException e) {
-      if (!keepsTimestamps || !e.getErrorMessage().contains(KEEP_TIMESTAMPS)) {
-        throw e;
-      }
-      keepsTimestamps = false;
-      return insert(documents);
-    }
-    List<BsonDocument> errors =
-        reply.getArray("writeErrors", new BsonArray()).stream().map(BsonValue::asDocument).toList();
+    List<BsonDocument> errors = live.writeAll("insert", target, documents, false);
     for (BsonDocument error : errors) {
       if (error.getNumber("code").intValue() != DUPLICATE_KEY) {
         throw LiveDeployment.failure(error);
       }
     }
     return errors;
-  }
-
-  /** The driver would decode documents that are nested in a command, and lose repeated fields. */
-  private RawBsonDocument insertCommand(List<RawBsonDocument> documents) {
-    try (BasicOutputBuffer buffer = new BasicOutputBuffer();
-        BsonBinaryWriter writer = new BsonBinaryWriter(buffer)) {
-      writer.writeStartDocument();
-      writer.writeString("insert", target.collection());
-      writer.writeBoolean("ordered", false);
-      writer.writeBoolean("bypassDocumentValidation", true);
-      if (keepsTimestamps) {
-        writer.writeBoolean(KEEP_TIMESTAMPS, true);
-      }
-      writer.writeName("writeConcern");
-      writer.pipe(new BsonDocumentReader(LiveDeployment.majority()));
-      writer.writeStartArray("documents");
-      documents.forEach(
-          it -> writer.pipe(new BsonBinaryReader(new ByteBufferBsonInput(it.getByteBuffer()))));
-      writer.writeEndArray();
-      writer.writeEndDocument();
-      return new RawBsonDocument(buffer.getInternalBuffer(), 0, buffer.getSize());
-    }
   }
 }

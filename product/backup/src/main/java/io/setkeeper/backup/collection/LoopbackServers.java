@@ -9,6 +9,7 @@ import io.setkeeper.backup.mongod.RecoveryLog;
 import io.setkeeper.backup.mongod.ServerLauncher;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.repository.BackupFailure;
+import io.setkeeper.repository.collection.CatalogReader;
 import io.setkeeper.repository.collection.CollectionName;
 import io.setkeeper.system.DurationText;
 import io.setkeeper.system.Poll;

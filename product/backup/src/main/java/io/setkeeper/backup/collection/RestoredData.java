@@ -2,15 +2,16 @@ package io.setkeeper.backup.collection;
 
 import com.mongodb.client.MongoClient;
 import io.setkeeper.backup.mongod.CloneMongod;
-import io.setkeeper.backup.mongod.DeferredIndexes;
 import io.setkeeper.backup.mongod.ReplayMode;
 import io.setkeeper.backup.mongod.Supervision;
 import io.setkeeper.backup.oplog.RestoreScope;
 import io.setkeeper.backup.restore.RestoreJob;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.repository.BackupSettings;
+import io.setkeeper.repository.collection.CatalogReader;
 import io.setkeeper.repository.collection.CollectionName;
 import io.setkeeper.repository.collection.CollectionSelection;
+import io.setkeeper.repository.collection.DeferredIndexes;
 import io.setkeeper.repository.collection.WorkerProtocol;
 import io.setkeeper.repository.sharding.ClusterAddresses;
 import io.setkeeper.system.FileTree;

@@ -1,8 +1,10 @@
 package io.setkeeper.backup.collection;
 
 import io.setkeeper.repository.BackupFailure;
+import io.setkeeper.repository.collection.CatalogReader;
 import io.setkeeper.repository.collection.CollectionName;
 import io.setkeeper.repository.collection.CollectionSelection;
+import io.setkeeper.repository.collection.LiveDeployment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

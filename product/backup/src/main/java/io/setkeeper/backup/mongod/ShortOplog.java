@@ -2,11 +2,11 @@ package io.setkeeper.backup.mongod;
 
 import com.mongodb.MongoException;
 import io.setkeeper.backup.oplog.Entries;
-import io.setkeeper.backup.task.FailureReason;
 import io.setkeeper.core.backup.FileOptions;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.repository.BackupFailure;
+import io.setkeeper.repository.FailureReason;
 import io.setkeeper.system.FileTree;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -15,6 +15,7 @@ import io.setkeeper.core.state.OpTime;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.collection.CollectionName;
 import io.setkeeper.repository.collection.CollectionSelection;
+import io.setkeeper.repository.collection.DeferredIndexes;
 import io.setkeeper.repository.history.BaseBackup;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;

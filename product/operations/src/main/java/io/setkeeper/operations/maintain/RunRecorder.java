@@ -1,23 +1,18 @@
 package io.setkeeper.operations.maintain;
 
-import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.engine.AnnotationPatch;
-import io.setkeeper.history.Mark;
 import io.setkeeper.kubernetes.Events;
-import io.setkeeper.kubernetes.HistoryStore;
-import io.setkeeper.kubernetes.SetScopes;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.ExpandedStorage;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.MaintenanceAnnotations;
-import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.status.history.OperationHistory;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /**
  * The writer of a run's Events, history and annotations. Only an annotation that can't be written
@@ -33,22 +28,9 @@ record RunRecorder(Kube kube, String namespace, InstantSource clock) {
    */
   void action(String statefulSet, Events.Type type, String what, String message) {
     event(statefulSet, type, what, message);
-    kube.find(ref(statefulSet))
-        .ifPresent(object -> {
-          HistoryStore store =
-              new HistoryStore(kube.client(), SetScopes.of(new StatefulSetObject(object)), clock);
-          String id = message + clock.instant();
-          HistoryStore.Change change =
-              (stored, now) ->
-                  Optional.of(
-                      stored.with(
-                          List.of(
-                              Mark.of(now, Mark.Kind.OPERATION, "", what, message)
-                                  .warning(type == Events.Type.WARNING)
-                                  .named(id))));
-          // A sidecar may write at the same moment. The mark's name prevents a duplicate.
-          var _ = IntStream.range(0, 3).anyMatch(_ -> store.update(change) instanceof Outcome.Done);
-        });
+    var _ =
+        new OperationHistory(kube, ref(statefulSet), clock)
+            .add(message + clock.instant(), what, message, type == Events.Type.WARNING);
   }
 
   void event(String statefulSet, Events.Type type, String what, String message) {

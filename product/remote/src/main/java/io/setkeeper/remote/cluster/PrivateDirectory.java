@@ -4,6 +4,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.setkeeper.system.FileTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -115,7 +116,7 @@ public final class PrivateDirectory implements AutoCloseable {
     try (DirectoryStream<Path> files =
         Files.newDirectoryStream(directory, it -> !it.endsWith(LOCK))) {
       for (Path file : files) {
-        Files.deleteIfExists(file);
+        FileTree.delete(file);
       }
     } catch (NoSuchFileException deleted) {
       return;

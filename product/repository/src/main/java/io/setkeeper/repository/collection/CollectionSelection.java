@@ -1,6 +1,7 @@
 package io.setkeeper.repository.collection;
 
 import java.util.List;
+import java.util.Optional;
 import org.bson.BsonArray;
 import org.bson.BsonBoolean;
 import org.bson.BsonDocument;
@@ -13,9 +14,26 @@ import org.bson.BsonString;
  * @param onlyMissing whether an existing target gets the documents that it lacks. Otherwise it is
  *     refused.
  * @param excluded the collections that a wildcard omits, without their database
+ * @param undo present if the worker only collects the past of an event, and writes nothing
  */
 public record CollectionSelection(
-    CollectionName source, CollectionName target, boolean onlyMissing, List<String> excluded) {
+    CollectionName source,
+    CollectionName target,
+    boolean onlyMissing,
+    List<String> excluded,
+    Optional<Event> undo) {
+  /**
+   * An event to undo.
+   *
+   * @param collections all that it concerns, without their database
+   */
+  public record Event(String id, List<String> collections) {}
+
+  public CollectionSelection(
+      CollectionName source, CollectionName target, boolean onlyMissing, List<String> excluded) {
+    this(source, target, onlyMissing, excluded, Optional.empty());
+  }
+
   public CollectionSelection {
     excluded = excluded.stream().distinct().sorted().toList();
   }
@@ -27,20 +45,36 @@ public record CollectionSelection(
         CollectionName.parse(fields.getString("source").getValue()).orElseThrow(),
         CollectionName.parse(fields.getString("target").getValue()).orElseThrow(),
         fields.getBoolean("missing").getValue(),
-        fields.getArray("exclude").stream().map(it -> it.asString().getValue()).toList());
+        texts(fields.getArray("exclude")),
+        Optional.ofNullable(fields.get("undo"))
+            .map(it -> new Event(it.asString().getValue(), texts(fields.getArray("collections")))));
+  }
+
+  private static List<String> texts(BsonArray array) {
+    return array.stream().map(it -> it.asString().getValue()).toList();
+  }
+
+  private static BsonArray array(List<String> texts) {
+    return new BsonArray(texts.stream().map(BsonString::new).toList());
   }
 
   public String toJson() {
-    return new BsonDocument("source", new BsonString(source.toString()))
-        .append("target", new BsonString(target.toString()))
-        .append("missing", BsonBoolean.valueOf(onlyMissing))
-        .append("exclude", new BsonArray(excluded.stream().map(BsonString::new).toList()))
-        .toJson();
+    BsonDocument fields =
+        new BsonDocument("source", new BsonString(source.toString()))
+            .append("target", new BsonString(target.toString()))
+            .append("missing", BsonBoolean.valueOf(onlyMissing))
+            .append("exclude", array(excluded));
+    undo.ifPresent(it ->
+        fields
+            .append("undo", new BsonString(it.id()))
+            .append("collections", array(it.collections())));
+    return fields.toJson();
   }
 
   /** Whether a collection of the source's database is selected. */
   public boolean selects(String collection) {
-    return matches(source, collection);
+    return undo.map(it -> it.collections().contains(collection))
+        .orElseGet(() -> matches(source, collection));
   }
 
   /** Whether the restore may write to a collection of the target's database. */
@@ -64,6 +98,10 @@ public record CollectionSelection(
 
   /** Whether this selects every collection that another one does. */
   public boolean covers(CollectionSelection other) {
+    if (other.undo.isPresent()) {
+      return source.database().equals(other.source.database())
+          && other.undo.get().collections().stream().allMatch(this::selects);
+    }
     return source.equals(other.source)
         ? other.excluded.containsAll(excluded)
         : source.database().equals(other.source.database())

@@ -26,6 +26,9 @@ public final class WorkerProtocol {
   /** The start of the last line if the worker keeps the restored data and waits for the user. */
   public static final String STOPPED = "Stopped: ";
 
+  /** The start of the last line if an undo's evidence is collected. Its directory follows. */
+  public static final String COLLECTED = "Collected: ";
+
   /** The end of the line about a collection that has got its name by a rename. */
   public static final String RENAMED = ", with options and indexes";
 

@@ -1,4 +1,6 @@
-/** What the CLI and the worker pod of a collection restore share. */
+/**
+ * What the CLI and the worker pod of a collection restore share, such as the running deployment.
+ */
 @NullMarked
 package io.setkeeper.repository.collection;
 

@@ -1,9 +1,14 @@
 package io.setkeeper.repository.log;
 
+import io.setkeeper.repository.log.OplogEvent.Delivery;
 import io.setkeeper.repository.log.OplogEvent.EventType;
 import io.setkeeper.repository.log.OplogEvent.Origin;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.bson.BsonTimestamp;
 
 /**
@@ -32,6 +37,10 @@ final class BurstDetector {
   /** The documents per second below which even a small run is out of the ordinary. */
   private static final double QUIET = 0.2;
 
+  /** The fields of a run's first documents are read, and then those of one in {@link #SAMPLE}. */
+  private static final int ALL_SAMPLED = 1_000;
+
+  private static final int SAMPLE = 61;
   private static final int UNUSUAL = 3;
   private static final int COLLAPSE = 10;
 
@@ -47,6 +56,7 @@ final class BurstDetector {
     BsonTimestamp last;
     long ended;
     long count;
+    final Set<String> fields = new LinkedHashSet<>();
 
     Run(BsonTimestamp first, long began) {
       this.first = first;
@@ -68,6 +78,7 @@ final class BurstDetector {
 
   private final EventType type;
   private final String namespace;
+  private final Delivery delivery;
   private final boolean isBulk;
   private final long minimum;
   private final Consumer<OplogEvent> out;
@@ -94,21 +105,31 @@ final class BurstDetector {
   /**
    * Creates a detector.
    *
-   * @param isBulk whether the writes can be those of {@code deleteMany} or {@code updateMany}. The
-   *     others are an application's usual traffic, and need to be more and faster.
+   * @param delivery single writes are an application's usual traffic, and need to be more and
+   *     faster
    * @param minimum the fewest documents in a burst of bulk writes
    */
   BurstDetector(
-      EventType type, String namespace, boolean isBulk, long minimum, Consumer<OplogEvent> out) {
+      EventType type, String namespace, Delivery delivery, long minimum, Consumer<OplogEvent> out) {
     this.type = type;
     this.namespace = namespace;
-    this.isBulk = isBulk;
+    this.delivery = delivery;
+    this.isBulk = delivery != Delivery.SINGLE;
     this.minimum = isBulk ? minimum : 10 * minimum;
     this.out = out;
   }
 
-  /** Counts the documents of a write, or of a transaction that spans several entries. */
-  void add(BsonTimestamp first, BsonTimestamp last, long now, long documents) {
+  /**
+   * Counts the documents of a write, or of a transaction that spans several entries.
+   *
+   * @param fields those that it has changed. Reading them is slow, so only a sample is asked.
+   */
+  void add(
+      BsonTimestamp first,
+      BsonTimestamp last,
+      long now,
+      long documents,
+      Supplier<List<String>> fields) {
     // The slow drain keeps the start of a command that stalls after its first document.
     level -= ((isBulk ? 0.5 : 20) + UNUSUAL * usualRate) * (now - lastWrite) / 1000;
     lastWrite = now;
@@ -120,6 +141,7 @@ final class BurstDetector {
     }
     level += (double) documents;
     sincePeak += documents;
+    sample(run.get(), fields);
     if (level > peak) {
       peak = level;
       run.get().extend(last, now, sincePeak);
@@ -127,6 +149,15 @@ final class BurstDetector {
     }
     if (sustained.isPresent()) {
       sustained.get().extend(last, now, documents);
+    }
+  }
+
+  private void sample(Run current, Supplier<List<String>> fields) {
+    boolean isSampled = current.count < ALL_SAMPLED || (current.count + sincePeak) % SAMPLE == 0;
+    if (isSampled
+        && (isBulk || 2 * level > (double) minimum)
+        && current.fields.size() < OplogEvent.MOST_FIELDS) {
+      current.fields.addAll(fields.get());
     }
   }
 
@@ -218,6 +249,16 @@ final class BurstDetector {
   }
 
   private void report(Run burst, Origin origin) {
-    out.accept(new OplogEvent(type, namespace, burst.first, burst.last, burst.count, "", origin));
+    out.accept(
+        new OplogEvent(
+            type,
+            namespace,
+            burst.first,
+            burst.last,
+            burst.count,
+            "",
+            origin,
+            Optional.of(delivery),
+            List.copyOf(burst.fields)));
   }
 }

@@ -44,6 +44,7 @@ final class EventFinder {
   private final Set<String> temporarySeries = new HashSet<>();
 
   private final WriteCounter writes;
+  private final boolean findsInserts;
   private final Consumer<OplogEvent> out;
   private BsonTimestamp at = new BsonTimestamp();
   private long now;
@@ -53,8 +54,9 @@ final class EventFinder {
    *
    * @param capped the namespaces of capped collections, whose creation may precede the entries
    */
-  EventFinder(long minimum, Set<String> capped, Consumer<OplogEvent> out) {
-    this.writes = new WriteCounter(minimum, held::add);
+  EventFinder(LogQuery query, Set<String> capped, Consumer<OplogEvent> out) {
+    this.writes = new WriteCounter(query.minimum(), held::add);
+    this.findsInserts = query.withInserts();
     this.out = out;
     capped.forEach(it -> writes.capped(it, true));
   }
@@ -106,6 +108,9 @@ final class EventFinder {
       coordinator(operation.document().getDocument("o"), type == 'i');
     } else if (type == 'i') {
       writes.insert(operation, entry, now);
+      if (findsInserts && !isFromMigration) {
+        count(operation, entry, operation.stored(operation.namespace()), isWithin);
+      }
       if (!lastDrops.isEmpty()) {
         lastDrops.remove(Namespaces.database(operation.namespace()));
       }
@@ -124,11 +129,17 @@ final class EventFinder {
                 0,
                 "",
                 origin));
-      } else if (isWithin) {
-        writes.writeWithin(operation, entry, namespace, now);
       } else {
-        writes.write(entry, namespace, now);
+        count(operation, entry, namespace, isWithin);
       }
+    }
+  }
+
+  private void count(RawEntry operation, RawEntry entry, String namespace, boolean isWithin) {
+    if (isWithin) {
+      writes.writeWithin(operation, entry, namespace, now);
+    } else {
+      writes.write(entry, namespace, now);
     }
   }
 

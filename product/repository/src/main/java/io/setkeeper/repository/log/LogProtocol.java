@@ -1,6 +1,7 @@
 package io.setkeeper.repository.log;
 
 import io.setkeeper.repository.BackupFailure;
+import io.setkeeper.repository.log.OplogEvent.Delivery;
 import io.setkeeper.repository.log.OplogEvent.EventType;
 import io.setkeeper.repository.log.OplogEvent.Origin;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +13,7 @@ import java.util.HexFormat;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.bson.BSONException;
+import org.bson.BsonArray;
 import org.bson.BsonDocument;
 import org.bson.BsonInt64;
 import org.bson.BsonString;
@@ -38,6 +40,10 @@ public final class LogProtocol {
       "the command does not have the pod's password for the repository";
 
   private static final String MESSAGE = "message";
+  private static final String MINIMUM = "minimum";
+
+  /** It replaces the minimum, so a process that can't find inserts refuses the request. */
+  private static final String WITH_INSERTS = "minimumWithInserts";
 
   private LogProtocol() {}
 
@@ -45,7 +51,7 @@ public final class LogProtocol {
   public static String request(LogQuery query, String password) {
     return new BsonDocument("token", new BsonString(token(password)))
         .append("since", new BsonInt64(query.since().getEpochSecond()))
-        .append("minimum", new BsonInt64(query.minimum()))
+        .append(query.withInserts() ? WITH_INSERTS : MINIMUM, new BsonInt64(query.minimum()))
         .toJson();
   }
 
@@ -53,11 +59,14 @@ public final class LogProtocol {
   public static Optional<LogQuery> query(String line, String password) {
     try {
       BsonDocument request = BsonDocument.parse(line);
+      boolean withInserts = request.containsKey(WITH_INSERTS);
       return !password.isBlank()
               && MessageDigest.isEqual(bytes(token(password)), bytes(text(request, "token")))
           ? Optional.of(
               new LogQuery(
-                  time(request, "since"), Math.max(1, request.getNumber("minimum").intValue())))
+                  time(request, "since"),
+                  Math.max(1, request.getNumber(withInserts ? WITH_INSERTS : MINIMUM).intValue()),
+                  withInserts))
           : Optional.empty();
     } catch (JsonParseException | BSONException | IllegalArgumentException invalid) {
       return Optional.empty();
@@ -93,7 +102,10 @@ public final class LogProtocol {
               .append("to", new BsonInt64(event.last().getValue()))
               .append("count", new BsonInt64(event.count()))
               .append("detail", new BsonString(event.detail()))
-              .append("origin", new BsonString(event.origin().name())));
+              .append("origin", new BsonString(event.origin().name()))
+              .append("delivery", new BsonString(event.delivery().map(Delivery::name).orElse("")))
+              .append(
+                  "fields", new BsonArray(event.fields().stream().map(BsonString::new).toList())));
     }
 
     @Override
@@ -148,7 +160,13 @@ public final class LogProtocol {
                     timestamp(it, "to"),
                     it.getNumber("count").longValue(),
                     text(it, "detail"),
-                    Origin.valueOf(text(it, "origin"))));
+                    Origin.valueOf(text(it, "origin")),
+                    Optional.of(it.getString("delivery", new BsonString("")).getValue())
+                        .filter(name -> !name.isEmpty())
+                        .map(Delivery::valueOf),
+                    it.getArray("fields", new BsonArray()).stream()
+                        .map(field -> field.asString().getValue())
+                        .toList()));
         case "searched" -> to.searched(time(it, "from"), time(it, "to"));
         case "unreadable" -> to.unreadable(text(it, "why"));
         case "failed" -> throw new BackupFailure(text(it, "why"));

@@ -8,10 +8,15 @@ import java.time.Instant;
  *
  * @param since the time before which events are not wanted
  * @param minimum the fewest documents in a burst
+ * @param withInserts whether bursts of inserts are events, too
  */
-public record LogQuery(Instant since, int minimum) {
+public record LogQuery(Instant since, int minimum, boolean withInserts) {
   /** The oplog before the wanted time shows what the usual traffic is. */
   private static final Duration LEAD = Duration.ofMinutes(5);
+
+  public LogQuery(Instant since, int minimum) {
+    this(since, minimum, false);
+  }
 
   /** The second from which the oplog is read. */
   long firstSecond() {

@@ -3,17 +3,22 @@ package io.setkeeper.repository.log;
 import io.setkeeper.repository.history.Limit;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.bson.BsonTimestamp;
 
 /**
- * An operation in the oplog that removed or overwrote data. It contains no part of a document.
+ * An operation in the oplog that removed, overwrote or added data. It contains no value of a
+ * document.
  *
  * @param namespace {@code database.collection}, or {@code database.*} for a whole database
  * @param first the timestamp of its first oplog entry
  * @param last the timestamp of its last one
  * @param count the number of documents, or of a time series' buckets; 0 if the type has none
  * @param detail see {@link EventType}; otherwise empty
+ * @param delivery how the writes of a burst were sent; empty for other events
+ * @param fields the fields that a sample of its updates has changed
  */
 public record OplogEvent(
     EventType type,
@@ -22,7 +27,12 @@ public record OplogEvent(
     BsonTimestamp last,
     long count,
     String detail,
-    Origin origin) {
+    Origin origin,
+    Optional<Delivery> delivery,
+    List<String> fields) {
+  /** The most fields that an event names. */
+  static final int MOST_FIELDS = 12;
+
   /** The detail of deletes in a capped collection. It is part of {@link LogProtocol}. */
   public static final String CAPPED = "capped";
 
@@ -30,6 +40,35 @@ public record OplogEvent(
   static final Comparator<OplogEvent> ORDER =
       Comparator.comparing(OplogEvent::first)
           .thenComparing(it -> it.type() == EventType.DROP_DATABASE);
+
+  public OplogEvent {
+    fields = fields.stream().distinct().limit(MOST_FIELDS).toList();
+  }
+
+  /** An event that is no burst. */
+  public OplogEvent(
+      EventType type,
+      String namespace,
+      BsonTimestamp first,
+      BsonTimestamp last,
+      long count,
+      String detail,
+      Origin origin) {
+    this(type, namespace, first, last, count, detail, origin, Optional.empty(), List.of());
+  }
+
+  /**
+   * How a client has sent a write, which tells an accident from the application's traffic. The
+   * names are part of {@link LogProtocol} and of an {@link EventId}.
+   */
+  public enum Delivery {
+    /** Not retryable, as {@code updateMany} and {@code deleteMany}. */
+    PLAIN,
+    /** In a transaction or a batch of inserts with many documents. */
+    BATCH,
+    /** As a retryable write, or in a small transaction. */
+    SINGLE
+  }
 
   /** What happened. The names are part of {@link LogProtocol}. */
   public enum EventType {
@@ -51,6 +90,8 @@ public record OplogEvent(
     /** The count includes the buckets that lost only some of their measurements. */
     DELETE_BUCKETS,
     UPDATE,
+    /** Only found on request. */
+    INSERT,
     /** The lifetime of a sharded cluster's DDL coordinator. The detail is its operation type. */
     COORDINATOR
   }
@@ -70,6 +111,11 @@ public record OplogEvent(
   public Limit before() {
     return Limit.before(
         Integer.toUnsignedLong(first.getTime()), Integer.toUnsignedLong(first.getInc()));
+  }
+
+  /** The name of its type in text and JSON, such as {@code drop-index}. */
+  public String label() {
+    return EventId.label(type);
   }
 
   /** The second in which it began. */
@@ -107,18 +153,20 @@ public record OplogEvent(
         last.compareTo(part.last) >= 0 ? last : part.last,
         count + part.count,
         detail.isEmpty() ? part.detail : detail,
-        part.origin == Origin.CLIENT || origin == Origin.MINOR ? part.origin : origin);
+        part.origin == Origin.CLIENT || origin == Origin.MINOR ? part.origin : origin,
+        delivery,
+        Stream.concat(fields.stream(), part.fields.stream()).toList());
   }
 
   OplogEvent withDetail(String other) {
-    return new OplogEvent(type, namespace, first, last, count, other, origin);
+    return new OplogEvent(type, namespace, first, last, count, other, origin, delivery, fields);
   }
 
   OplogEvent by(Origin other) {
-    return new OplogEvent(type, namespace, first, last, count, detail, other);
+    return new OplogEvent(type, namespace, first, last, count, detail, other, delivery, fields);
   }
 
-  static Instant second(BsonTimestamp timestamp) {
+  public static Instant second(BsonTimestamp timestamp) {
     return Instant.ofEpochSecond(Integer.toUnsignedLong(timestamp.getTime()));
   }
 }

@@ -82,7 +82,7 @@ public final class OplogScan {
     this.out = out;
     this.start = new BsonTimestamp((int) query.firstSecond(), 0);
     this.capped = capped;
-    this.finder = new EventFinder(query.minimum(), capped, out::event);
+    this.finder = new EventFinder(query, capped, out::event);
   }
 
   /** Searches the oplog of each replica set that a StatefulSet has had, the current one last. */
@@ -275,7 +275,7 @@ public final class OplogScan {
     finder.finish();
     first.ifPresent(from -> out.searched(OplogEvent.second(from), OplogEvent.second(last)));
     first = Optional.empty();
-    finder = new EventFinder(query.minimum(), capped, out::event);
+    finder = new EventFinder(query, capped, out::event);
   }
 
   private static BsonTimestamp timestamp(OpTime position) {

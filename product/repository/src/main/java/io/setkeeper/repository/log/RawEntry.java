@@ -1,6 +1,7 @@
 package io.setkeeper.repository.log;
 
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.function.Consumer;
 import org.bson.BsonDocument;
 import org.bson.BsonNumber;
@@ -149,6 +150,13 @@ final class RawEntry {
     for (RawFields item = new RawFields(bytes, find(object, "applyOps")); item.next(); ) {
       action.accept(new RawEntry(bytes, item.value()));
     }
+  }
+
+  /** The paths that it changes, if it is an update. */
+  List<String> changedFields() {
+    return operation == 'u'
+        ? UpdateDiff.fields(new RawBsonDocument(bytes, object, RawFields.int32(bytes, object)))
+        : List.of();
   }
 
   /** The whole entry, which is slower to read. */

@@ -26,11 +26,15 @@ public final class ShardEvents {
   private static final Pattern DESTRUCTIVE = Pattern.compile("drop|rename|convertToCapped");
 
   private static final Set<EventType> WRITES =
-      Set.of(EventType.DELETE, EventType.DELETE_BUCKETS, EventType.UPDATE);
+      Set.of(EventType.DELETE, EventType.DELETE_BUCKETS, EventType.UPDATE, EventType.INSERT);
 
   /** What the parts of one operation have in common. */
   private record Key(
-      EventType type, String namespace, String index, Optional<BsonTimestamp> coordinator) {}
+      EventType type,
+      String namespace,
+      String index,
+      Optional<OplogEvent.Delivery> delivery,
+      Optional<BsonTimestamp> coordinator) {}
 
   private ShardEvents() {}
 
@@ -62,6 +66,7 @@ public final class ShardEvents {
               part.type(),
               part.namespace(),
               part.type() == EventType.DROP_INDEX ? part.detail() : "",
+              part.delivery(),
               coordinator.map(OplogEvent::first));
       OplogEvent earlier = open.get(key);
       if (earlier != null && !continues(earlier, part)) {

@@ -1,6 +1,8 @@
 package io.setkeeper.repository.log;
 
+import io.setkeeper.repository.log.OplogEvent.Delivery;
 import io.setkeeper.repository.log.OplogEvent.EventType;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -13,8 +15,8 @@ import java.util.function.Consumer;
 import org.bson.BsonTimestamp;
 
 /**
- * The counter of deletes and updates, which passes them to a {@link BurstDetector} for each
- * collection and kind of write.
+ * The counter of deletes, updates and wanted inserts, which passes them to a {@link BurstDetector}
+ * for each collection and kind of write.
  *
  * <p>Drivers send writes of single documents as retryable writes, whose entries have a {@code
  * txnNumber}. {@code deleteMany} and {@code updateMany} can't be retried, and have none. The two
@@ -27,6 +29,7 @@ final class WriteCounter {
   /** The limit of the open transactions. One that a failover interrupts has no last entry. */
   private static final int MOST_OPEN = 10_000;
 
+  private static final int SAMPLED = 100;
   private static final int UNCOMPRESSED_BUCKET = 1;
 
   /** The generated methods of a record are slow without the optimizing compiler, which is off. */
@@ -44,9 +47,16 @@ final class WriteCounter {
     }
   }
 
-  private record Transaction(BsonTimestamp first, Map<Writes, Long> counts) {}
+  private record Transaction(BsonTimestamp first, Map<Writes, Tally> tallies) {}
+
+  /** A transaction's writes of one kind, and the fields that its first ones have changed. */
+  private static final class Tally {
+    long count;
+    final List<String> fields = new ArrayList<>();
+  }
 
   private final Map<Writes, BurstDetector> bulk = new HashMap<>();
+  private final Map<Writes, BurstDetector> batches = new HashMap<>();
   private final Map<Writes, BurstDetector> single = new HashMap<>();
 
   /** By the timestamp of their last entry so far. */
@@ -86,17 +96,23 @@ final class WriteCounter {
     }
   }
 
-  /** Counts a delete or an update that has its own entry. */
+  /** Counts a write that has its own entry. */
   void write(RawEntry entry, String namespace, long now) {
     BsonTimestamp at = entry.timestamp();
-    count(classify(entry, entry, namespace, now), !entry.hasTxnNumber(), at, at, now, 1);
+    Writes writes = classify(entry, entry, namespace, now);
+    detector(writes, entry.hasTxnNumber() ? Delivery.SINGLE : Delivery.PLAIN, now)
+        .add(start(writes, at, now), at, now, 1, entry::changedFields);
   }
 
   /** Counts one that is part of an {@code applyOps} entry, for which {@link #end} follows. */
   void writeWithin(RawEntry operation, RawEntry entry, String namespace, long now) {
-    open.computeIfAbsent(entry.timestamp(), at -> new Transaction(at, new HashMap<>()))
-        .counts()
-        .merge(classify(operation, entry, namespace, now), 1L, Long::sum);
+    Tally tally =
+        open.computeIfAbsent(entry.timestamp(), at -> new Transaction(at, new HashMap<>()))
+            .tallies()
+            .computeIfAbsent(classify(operation, entry, namespace, now), _ -> new Tally());
+    if (tally.count++ < SAMPLED) {
+      tally.fields.addAll(operation.changedFields());
+    }
   }
 
   /**
@@ -105,6 +121,9 @@ final class WriteCounter {
    * then inserts an uncompressed one. A delete in those versions leaves an uncompressed bucket.
    */
   private Writes classify(RawEntry operation, RawEntry entry, String namespace, long now) {
+    if (operation.operation() == 'i') {
+      return new Writes(namespace, 'i');
+    }
     if (operation.operation() == 'd') {
       capped.delete(namespace, now);
       perhapsCompressed.remove(namespace);
@@ -121,16 +140,8 @@ final class WriteCounter {
     return new Writes(namespace, 'd');
   }
 
-  private void count(
-      Writes writes,
-      boolean isBulk,
-      BsonTimestamp first,
-      BsonTimestamp last,
-      long now,
-      long documents) {
-    BsonTimestamp start =
-        writes.operation() == 'd' ? gridFs.delete(writes.namespace(), first, now) : first;
-    detector(writes, isBulk, now).add(start, last, now, documents);
+  private BsonTimestamp start(Writes writes, BsonTimestamp first, long now) {
+    return writes.operation() == 'd' ? gridFs.delete(writes.namespace(), first, now) : first;
   }
 
   private void report(OplogEvent burst) {
@@ -159,20 +170,27 @@ final class WriteCounter {
     Transaction ended = open.remove(entry.timestamp());
     if (ended != null && !entry.has("abortTransaction")) {
       ended
-          .counts()
-          .forEach((writes, count) ->
-              count(
-                  writes,
-                  !entry.hasTxnNumber() || count >= minimum,
-                  ended.first(),
-                  entry.timestamp(),
-                  now,
-                  count));
+          .tallies()
+          .forEach((writes, tally) ->
+              detector(writes, delivery(entry, tally.count), now)
+                  .add(
+                      start(writes, ended.first(), now),
+                      entry.timestamp(),
+                      now,
+                      tally.count,
+                      () -> tally.fields));
     }
   }
 
+  private Delivery delivery(RawEntry last, long documents) {
+    if (!last.hasTxnNumber()) {
+      return Delivery.PLAIN;
+    }
+    return documents >= minimum ? Delivery.BATCH : Delivery.SINGLE;
+  }
+
   void tick(long now) {
-    for (Map<Writes, BurstDetector> detectors : List.of(bulk, single)) {
+    for (Map<Writes, BurstDetector> detectors : List.of(bulk, batches, single)) {
       detectors.values().forEach(it -> it.tick(now));
       detectors.values().removeIf(it -> it.isIdle(now));
     }
@@ -180,31 +198,44 @@ final class WriteCounter {
 
   /** Ends the bursts of a collection that no longer exists. Its successor has other documents. */
   void finish(String namespace) {
-    for (Writes writes : List.of(new Writes(namespace, 'd'), new Writes(namespace, 'u'))) {
+    for (char operation : List.of('d', 'u', 'i')) {
+      Writes writes = new Writes(namespace, operation);
       Optional.ofNullable(bulk.get(writes)).ifPresent(BurstDetector::finish);
+      Optional.ofNullable(batches.get(writes)).ifPresent(BurstDetector::finish);
     }
   }
 
   void finish() {
     bulk.values().forEach(BurstDetector::finish);
+    batches.values().forEach(BurstDetector::finish);
     single.values().forEach(BurstDetector::finish);
   }
 
-  private BurstDetector detector(Writes writes, boolean isBulk, long now) {
-    Map<Writes, BurstDetector> detectors = isBulk ? bulk : single;
+  private BurstDetector detector(Writes writes, Delivery delivery, long now) {
+    Map<Writes, BurstDetector> detectors =
+        switch (delivery) {
+          case PLAIN -> bulk;
+          case BATCH -> batches;
+          case SINGLE -> single;
+        };
     BurstDetector detector = detectors.get(writes);
     if (detector == null) {
       boolean hasBuckets = Namespaces.hasBuckets(writes.namespace());
-      EventType delete = hasBuckets ? EventType.DELETE_BUCKETS : EventType.DELETE;
-      EventType type = writes.operation() == 'u' ? EventType.UPDATE : delete;
+      EventType type =
+          switch (writes.operation()) {
+            case 'i' -> EventType.INSERT;
+            case 'u' -> EventType.UPDATE;
+            default -> hasBuckets ? EventType.DELETE_BUCKETS : EventType.DELETE;
+          };
       // An insert into a time series is an update of a bucket.
       boolean isIgnored =
-          Namespaces.isInternal(writes.namespace()) || (hasBuckets && type == EventType.UPDATE);
+          Namespaces.isInternal(writes.namespace())
+              || (hasBuckets && type != EventType.DELETE_BUCKETS);
       detector =
           new BurstDetector(
               type,
               Namespaces.visible(writes.namespace()),
-              isBulk,
+              delivery,
               hasBuckets ? 1 : minimum,
               isIgnored ? _ -> {} : this::report);
       detector.tick(now);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.repository.log.OplogEvent.EventType;
 import io.setkeeper.repository.log.OplogEvent.Origin;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -23,8 +24,10 @@ class EventFinderTest {
       "op: '%s', ns: 'config.system.sharding_ddl_coordinators', o: {_id: {namespace: '%s', operationType: '%s'}}";
 
   private final List<OplogEvent> events = new ArrayList<>();
-  private final EventFinder first = new EventFinder(10, Set.of(), events::add);
-  private final EventFinder second = new EventFinder(10, Set.of(), events::add);
+  private final EventFinder first =
+      new EventFinder(new LogQuery(Instant.EPOCH, 10), Set.of(), events::add);
+  private final EventFinder second =
+      new EventFinder(new LogQuery(Instant.EPOCH, 10), Set.of(), events::add);
   private EventFinder shard = first;
   private long millis = 1_797_516_187_000L;
   private int increment;

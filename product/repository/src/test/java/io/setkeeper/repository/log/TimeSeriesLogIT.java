@@ -15,6 +15,7 @@ import io.setkeeper.testkit.Run;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -79,7 +80,7 @@ class TimeSeriesLogIT {
 
   private static List<String> events(MongoClient client) {
     List<OplogEvent> events = new ArrayList<>();
-    EventFinder finder = new EventFinder(10, Set.of(), events::add);
+    EventFinder finder = new EventFinder(new LogQuery(Instant.EPOCH, 10), Set.of(), events::add);
     client
         .getDatabase("local")
         .getCollection("oplog.rs", RawBsonDocument.class)

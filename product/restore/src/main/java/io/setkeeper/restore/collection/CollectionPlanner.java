@@ -44,6 +44,9 @@ record CollectionPlanner(
     new OperationGuard(deployment.kube(), source.set())
         .admit(OperationKind.COLLECTION_RESTORE, "restore --collection");
     CollectionSelection selection = request.selection();
+    if (selection.undo().isPresent()) {
+      return;
+    }
     CollectionName target = selection.target();
     List<String> taken =
         live

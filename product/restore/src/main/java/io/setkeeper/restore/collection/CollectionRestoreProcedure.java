@@ -8,6 +8,7 @@ import io.setkeeper.engine.StepResult;
 import io.setkeeper.engine.ToleranceNotes;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.PodObject;
+import io.setkeeper.remote.cluster.DirectoryDownload;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.Ref;
@@ -17,11 +18,15 @@ import io.setkeeper.restore.common.RestoreLogs;
 import io.setkeeper.restore.common.RestoreReason;
 import io.setkeeper.restore.common.RestoreResources;
 import io.setkeeper.restore.common.RestoreSource;
+import io.setkeeper.restore.common.RestoringContainer;
 import io.setkeeper.restore.common.RestoringPod;
 import io.setkeeper.restore.common.TargetTime;
 import io.setkeeper.restore.state.RestoreState;
 import io.setkeeper.restore.state.RestoreStore;
 import io.setkeeper.restore.state.ResumeReason;
+import io.setkeeper.status.history.OperationHistory;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,6 +50,7 @@ public final class CollectionRestoreProcedure implements Procedure<Optional<Coll
   private final CollectionRequest request;
   private final CollectionPlanner planner;
   private final RestoreStore store;
+  private final OperationHistory history;
   private final RestoreLogs logs;
   private final RestoreResources resources;
 
@@ -55,6 +61,7 @@ public final class CollectionRestoreProcedure implements Procedure<Optional<Coll
   private Optional<RestoreState> own = Optional.empty();
 
   private Optional<StepReason> stop = Optional.empty();
+  private Optional<String> evidence = Optional.empty();
   private boolean hasConflicts;
   private boolean isChecked;
   private boolean isAborted;
@@ -71,6 +78,7 @@ public final class CollectionRestoreProcedure implements Procedure<Optional<Coll
       CollectionRequest request,
       Clock clock) {
     this.deployment = deployment;
+    this.history = OperationHistory.of(deployment, clock);
     this.live = live;
     this.request = request;
     this.planner =
@@ -107,7 +115,7 @@ public final class CollectionRestoreProcedure implements Procedure<Optional<Coll
 
   @Override
   public List<StepReason> begin(Optional<CollectionWorker> found) {
-    return List.of(ToleranceNotes.unchanged());
+    return request.selection().undo().isPresent() ? List.of() : List.of(ToleranceNotes.unchanged());
   }
 
   @Override
@@ -201,8 +209,15 @@ public final class CollectionRestoreProcedure implements Procedure<Optional<Coll
     Optional<String> result = worker.state().detail(CollectionWorker.RESULT);
     if (result.isPresent()) {
       hasConflicts = result.get().startsWith(WorkerProtocol.INCOMPLETE);
+      Optional<String> unrecorded =
+          history.addOrWarn(
+              worker.state().id(),
+              "Restore of collections ended",
+              "%s as of %s. %s"
+                  .formatted(worker.selection().target(), worker.state().time(), result.get()));
       var _ = worker.remove(live::drop);
       List<StepReason> lines = new ArrayList<>(List.of(CollectionReason.WORKER_REMOVED.with()));
+      unrecorded.map(RestoreReason.LOG::with).ifPresent(lines::add);
       if (worker.state().detail(CollectionWorker.RENAMED).map(Boolean::parseBoolean).orElse(true)) {
         lines.add(CollectionReason.CHANGE_STREAMS.with());
       }
@@ -243,6 +258,16 @@ public final class CollectionRestoreProcedure implements Procedure<Optional<Coll
               .with(CollectionWorker.RENAMED, String.valueOf(hasRenamed)));
       return new StepResult.Running(List.of(), Duration.ZERO);
     }
+    evidence =
+        line(log, WorkerProtocol.COLLECTED)
+            .map(it -> it.substring(WorkerProtocol.COLLECTED.length()));
+    if (evidence.isPresent()) {
+      return new StepResult.Done(List.of());
+    }
+    if (request.selection().undo().isPresent() && line(log, WorkerProtocol.STOPPED).isPresent()) {
+      // A worker that knows no undo takes it for a restore into an existing collection.
+      return StepResult.Blocked.refused(CollectionReason.OLD_BACKUP_IMAGE.with());
+    }
     stop =
         line(log, WorkerProtocol.STOPPED)
             .map(
@@ -279,6 +304,23 @@ public final class CollectionRestoreProcedure implements Procedure<Optional<Coll
     return log.isEmpty()
         ? Optional.empty()
         : Optional.of(log.getLast()).filter(it -> it.startsWith(prefix));
+  }
+
+  /** Copies the evidence of an undo, once the steps are done. Returns why that has failed. */
+  public synchronized Optional<String> download(Path to) throws IOException, InterruptedException {
+    DirectoryDownload files =
+        deployment.runtime().isLocal()
+            ? DirectoryDownload.local()
+            : DirectoryDownload.in(deployment.kube(), deployment.namespace());
+    Ref pod = new CollectionWorker(deployment.kube(), own.orElseThrow()).podRef();
+    return files.copy(pod.name(), RestoringContainer.NAME, evidence.orElseThrow(), to);
+  }
+
+  /** Removes the worker of an undo that no longer needs it. */
+  public synchronized void finish() {
+    RestoreState state = own.orElseThrow();
+    store.deleteObjects(state);
+    store.finish(state);
   }
 
   /** Why the worker has stopped, once the steps are done. It then keeps the restored data. */

@@ -130,7 +130,11 @@ public record CollectionWorker(Kube kube, RestoreState state) {
   /** A follower of a worker's log. */
   static RestoreLogs logs(Kube kube) {
     return new RestoreLogs(
-        kube, WorkerProtocol.FINISHED, WorkerProtocol.INCOMPLETE, WorkerProtocol.STOPPED);
+        kube,
+        WorkerProtocol.FINISHED,
+        WorkerProtocol.INCOMPLETE,
+        WorkerProtocol.STOPPED,
+        WorkerProtocol.COLLECTED);
   }
 
   /** Whether a pod waits for a corrected request. */

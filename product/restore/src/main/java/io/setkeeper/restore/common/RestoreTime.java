@@ -2,6 +2,7 @@ package io.setkeeper.restore.common;
 
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.repository.history.Limit;
+import io.setkeeper.repository.log.EventId;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -56,14 +57,19 @@ public final class RestoreTime {
   private RestoreTime() {}
 
   /**
-   * Reads a time, {@code before:SECONDS,INCREMENT} or {@code latest}. The first two may end with
-   * {@code /ID}, which names a replica set. A fraction of a second does not count.
+   * Reads a time, {@code before:SECONDS,INCREMENT}, {@code latest} or the name of an event. The
+   * first two may end with {@code /ID}, which names a replica set. A fraction of a second does not
+   * count.
    *
    * @param zone this machine's, for a time that names none
    * @throws CommandException if the text is none of these, or could mean two seconds
    */
   public static RestoreTarget target(String text, Instant now, ZoneId zone) {
     String whole = text.strip();
+    Optional<EventId> event = EventId.parse(whole);
+    if (event.isPresent()) {
+      return new RestoreTarget.Before(event.get().event().before());
+    }
     String time = Limit.withoutSet(whole);
     if (time.equals(whole)) {
       return withoutSet(text, now, zone);
@@ -89,7 +95,7 @@ public final class RestoreTime {
               .orElseThrow(() ->
                   new CommandException(
                       "'%s' is not the timestamp of an oplog entry".formatted(text),
-                      "Write it as setkeeper backup log prints it, such as before:1797516187,12")));
+                      "Write it as before:1797516187,12, or use an event that setkeeper backup log prints")));
     }
     try {
       return new RestoreTarget.Second(second(timeIn(plain), now, zone));

@@ -26,6 +26,7 @@ import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.restore.common.LeakedCredentials;
 import io.setkeeper.restore.common.RestorePoint;
+import io.setkeeper.restore.common.RestoreReason;
 import io.setkeeper.restore.common.RestoreRequest;
 import io.setkeeper.restore.common.RestoreSource;
 import io.setkeeper.restore.common.RestoreTarget;
@@ -33,6 +34,7 @@ import io.setkeeper.restore.common.TargetTime;
 import io.setkeeper.restore.inplace.InPlacePlan.Task;
 import io.setkeeper.restore.inplace.InPlaceState.Side;
 import io.setkeeper.status.DeploymentStatus;
+import io.setkeeper.status.history.OperationHistory;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -70,6 +72,7 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
   private RescueOptions rescueOptions = RescueOptions.UNATTENDED;
   private boolean hasBegun;
   private boolean isAborted;
+  private Optional<String> unrecorded = Optional.empty();
   private boolean hidesTime;
   private Optional<InPlaceRequest> confirmation = Optional.empty();
   private boolean hasStaged;
@@ -475,8 +478,19 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
       return new StepResult.Waiting(InPlaceReason.AWAITING_LOCKS.with());
     }
     requestBaseBackup(state);
+    record(state);
     return client.perform(
         InPlaceStep.saving(state.in(InPlacePhase.SWITCHED), InPlaceReason.HEALTHY.with()));
+  }
+
+  private void record(InPlaceState state) {
+    String data = state.active() == Side.RESTORED ? "restored data" : "previous data";
+    unrecorded =
+        OperationHistory.of(deployment, clock)
+            .addOrWarn(
+                state.id() + state.active() + state.required(),
+                "In-place restore switched to the " + data,
+                "the target time is " + state.target().point().second());
   }
 
   /**
@@ -514,6 +528,7 @@ public final class InPlaceProcedure implements Procedure<Optional<InPlaceState>>
     List<StepReason> lines = new ArrayList<>(rejected.orElse(List.of()));
     servers.warning().ifPresent(lines::add);
     lines.addAll(locking.summary());
+    unrecorded.map(RestoreReason.LOG::with).ifPresent(lines::add);
     lines.add(what.with(words(state.target().point()), spare(state).pvcs()));
     lines.add(oplogs.summary());
     lines.addAll(servers.faultTolerance());

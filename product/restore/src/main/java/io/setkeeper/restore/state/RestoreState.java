@@ -138,7 +138,7 @@ public record RestoreState(
   /** The arguments that resume it, as text for a shell, without the options for the place. */
   public String resumeCommand() {
     List<String> words = new ArrayList<>(command);
-    words.add(Math.min(words.size(), mode == Mode.AT ? 2 : 1), source);
+    words.add(Math.min(words.size(), mode == Mode.AT || isUndo() ? 2 : 1), source);
     return words.stream().map(ShellWord::of).collect(Collectors.joining(" "));
   }
 
@@ -149,6 +149,11 @@ public record RestoreState(
             belongsToRehearsal() ? REHEARSE : "restore",
             ShellWord.of(source),
             ShellWord.of(namespace));
+  }
+
+  /** Whether it is the worker of an undo. */
+  public boolean isUndo() {
+    return command.indexOf("undo") == 0;
   }
 
   /** Whether it is the first step of a rehearsal, which also removes it. */

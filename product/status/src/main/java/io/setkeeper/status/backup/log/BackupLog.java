@@ -7,6 +7,7 @@ import io.setkeeper.remote.ShellWord;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.repository.history.StoredSet;
+import io.setkeeper.repository.log.EventId;
 import io.setkeeper.repository.log.OplogEvent;
 import io.setkeeper.repository.log.OplogEvent.EventType;
 import io.setkeeper.repository.log.OplogEvent.Origin;
@@ -71,7 +72,7 @@ public final class BackupLog {
         new UndoCommands(
             cluster.map(ShardedCluster::toString).orElseGet(named::name),
             named.runtime().options(named.namespace()),
-            named.runtime().isLocal() ? UndoCommands.Mode.SANDBOX : UndoCommands.Mode.KUBERNETES),
+            true),
         filter);
   }
 
@@ -103,7 +104,7 @@ public final class BackupLog {
     return new BackupLog(
         sets.stream().<LogSource>map(it -> new LogSource.Stored(repository, it)).toList(),
         cluster.isPresent(),
-        new UndoCommands(ShellWord.of(ref), options, UndoCommands.Mode.REPOSITORY),
+        new UndoCommands(ShellWord.of(ref), options, false),
         filter);
   }
 
@@ -113,8 +114,9 @@ public final class BackupLog {
     Instant since = filter.query().since();
     if (listed == 0 && coverage.stream().anyMatch(it -> !it.periodsSince(since).isEmpty())) {
       out.accept(
-          "Found no drops, renames, or bursts of deletes or updates%s%s."
+          "Found no drops, renames, or bursts of %s%s%s."
               .formatted(
+                  filter.query().withInserts() ? "writes" : "deletes or updates",
                   filter.collection().map(" in "::concat).orElse(""),
                   errors().isEmpty() ? "" : ", but the search is incomplete"));
     }
@@ -156,6 +158,13 @@ public final class BackupLog {
                 .put("to", it.to().getEpochSecond()));
     errors().forEach(json.putArray("errors")::add);
     return json;
+  }
+
+  /** Searches, and returns the events. */
+  public List<OplogEvent> events() throws InterruptedException {
+    List<OplogEvent> events = new ArrayList<>();
+    search(it -> events.add(it.event()));
+    return events;
   }
 
   /** After the search, the parts of the oplog that could not be read. */
@@ -220,9 +229,11 @@ public final class BackupLog {
       listed++;
       // A shard may have been added later. The restore checks those of the target time.
       boolean isCovered = coverage.stream().anyMatch(it -> it.canRestoreBefore(event));
+      Optional<EventId> id =
+          EventId.of(event, namespace, filter.query().minimum())
+              .filter(_ -> EventText.isPrintable(namespace));
       out.accept(
-          new EventText(
-              event, Optional.of(commands.of(event, namespace, excluded)).filter(_ -> isCovered)));
+          new EventText(event, id, Optional.of(commands.of(event, id)).filter(_ -> isCovered)));
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.setkeeper.status.backup.log;
 
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.repository.log.EventId;
 import io.setkeeper.repository.log.OplogEvent;
 import io.setkeeper.repository.log.OplogEvent.Origin;
 import io.setkeeper.repository.report.ReportText;
@@ -15,9 +16,10 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * An event for people and for programs. Pure.
  *
+ * @param id empty if the name of its collection is no valid argument
  * @param command what undoes it; empty if the backups don't cover the time before it
  */
-record EventText(OplogEvent event, Optional<String> command) {
+record EventText(OplogEvent event, Optional<EventId> id, Optional<String> command) {
   /** A collection's name may contain line breaks and escape sequences. */
   private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");
 
@@ -54,7 +56,12 @@ record EventText(OplogEvent event, Optional<String> command) {
               + event.gridFsFiles().map(", of the GridFS files in "::concat).orElse("");
       case DELETE_BUCKETS ->
           count("bucket") + " of the time series deleted or partly deleted" + duration();
-      case UPDATE -> count("document") + " updated" + duration();
+      case UPDATE ->
+          count("document")
+              + " updated"
+              + duration()
+              + (event.fields().isEmpty() ? "" : ": " + String.join(", ", event.fields()));
+      case INSERT -> count("document") + " inserted" + duration();
       case COORDINATOR -> event.detail();
     };
   }
@@ -75,17 +82,20 @@ record EventText(OplogEvent event, Optional<String> command) {
         Json.object()
             .put("time", event.time().getEpochSecond())
             .put("end", event.end().getEpochSecond())
-            .put("type", event.type().name().toLowerCase(Locale.ROOT).replace('_', '-'))
+            .put("type", event.label())
             .put("collection", event.namespace())
             .put("count", event.count())
+            .put("summary", what())
             .put("routine", event.origin() == Origin.ROUTINE)
             .put("target", event.before().argument());
     switch (event.type()) {
       case DROP_INDEX -> json.set("index", Json.parse(event.detail()));
+      case UPDATE -> event.fields().forEach(json.putArray("fields")::add);
       case RENAME -> json.put("renamedTo", event.detail());
       case REPLACE -> json.put("replacedBy", event.detail());
       default -> {}
     }
+    id.ifPresent(it -> json.put("event", it.toString()));
     command.ifPresent(it -> json.put("command", it));
     return json;
   }

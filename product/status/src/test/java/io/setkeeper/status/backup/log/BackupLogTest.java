@@ -17,7 +17,6 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.bson.BsonDocument;
 import org.bson.BsonTimestamp;
 import org.junit.jupiter.api.Test;
 
@@ -50,16 +49,11 @@ class BackupLogTest {
     return event(type, namespace, 200, Origin.CLIENT);
   }
 
-  private static OplogEvent event(EventType type, String namespace, String detail) {
-    BsonTimestamp at = new BsonTimestamp(200, 7);
-    return new OplogEvent(type, namespace, at, at, 1200, detail, Origin.CLIENT);
-  }
-
   private static BackupLog log(String collection, OplogEvent... events) {
     return new BackupLog(
         List.of(new Pod("shop", List.of(events))),
         false,
-        new UndoCommands("shop", " -n shop", UndoCommands.Mode.KUBERNETES),
+        new UndoCommands("shop", " -n shop", true),
         new EventFilter(new LogQuery(SINCE, 10), Optional.of(collection), false));
   }
 
@@ -79,33 +73,41 @@ class BackupLogTest {
             event(EventType.DELETE, "shop.sessions", 180, Origin.ROUTINE),
             event(EventType.DROP, "shopping.orders"),
             event(EventType.DELETE, "shop.orders"),
-            event(EventType.UPDATE, "shop.old orders"));
+            new OplogEvent(
+                EventType.UPDATE,
+                "shop.old orders",
+                new BsonTimestamp(200, 7),
+                new BsonTimestamp(203, 1),
+                1200,
+                "",
+                Origin.CLIENT,
+                Optional.of(OplogEvent.Delivery.BATCH),
+                List.of("state", "to.zip")));
 
     assertThat(lines(log))
         .containsExactly(
             "today 00:02:00 UTC  shop.carts  collection dropped, with 1,200 documents",
             "  The backups don't cover the time before it",
             "today 00:03:20 UTC  shop.orders  1,200 documents deleted",
-            "  setkeeper restore shop --collection shop.orders --to before:200,7 --missing -n shop",
-            "today 00:03:20 UTC  shop.old orders  1,200 documents updated",
-            "  setkeeper restore shop --collection 'shop.old orders' --to before:200,7 --as 'shop.old orders_before_200' -n shop",
+            "  setkeeper undo delete:200,7:shop.orders shop -n shop",
+            "today 00:03:20 UTC  shop.old orders  1,200 documents updated in 3 s: state, to.zip",
+            "  setkeeper undo 'update/batch10:200,7-203,1:shop.old orders' shop -n shop",
             "Routine bursts that are not listed, such as those of a TTL index: 1. To list them, add --all.",
             "Searched the oplog of shop from today 00:01:40 UTC to today 00:05:00 UTC.");
   }
 
   @Test
-  void theCommandForADatabaseOmitsItsTimeSeriesAndFollowsTheFilter() throws InterruptedException {
+  void theCommandForADatabaseFollowsTheFilter() throws InterruptedException {
     OplogEvent[] events = {
       event(EventType.DROP_TIME_SERIES, "shop.prices"), event(EventType.DROP_DATABASE, "shop.*")
     };
 
     assertThat(log("shop.*", events).json().findValuesAsString("command"))
         .containsExactly(
-            "setkeeper at before:200,7 shop -n shop",
-            "setkeeper restore shop --collection 'shop.*' --to before:200,7 --missing --exclude shop.prices -n shop");
+            "setkeeper undo drop-time-series:200,7:shop.prices shop -n shop",
+            "setkeeper undo 'drop-database:200,7:shop.*' shop -n shop");
     assertThat(log("shop.orders", events).json().findValuesAsString("command"))
-        .containsExactly(
-            "setkeeper restore shop --collection shop.orders --to before:200,7 --missing -n shop");
+        .containsExactly("setkeeper undo drop-database:200,7:shop.orders shop -n shop");
   }
 
   @Test
@@ -131,37 +133,26 @@ class BackupLogTest {
   }
 
   @Test
-  void gridFsFilesAreRestoredAfterTheirChunks() throws InterruptedException {
-    assertThat(lines(log("shop.fs.files", event(EventType.DELETE, "shop.fs.chunks"))))
-        .contains(
-            "  setkeeper restore shop --collection shop.fs.chunks --to before:200,7 --missing -n shop"
-                + " && setkeeper restore shop --collection shop.fs.files --to before:200,7 --missing -n shop");
+  void theFilesOfABucketSelectTheDeletesOfItsChunks() throws InterruptedException {
+    assertThat(log("shop.fs.files", event(EventType.DELETE, "shop.fs.chunks")).events()).hasSize(1);
   }
 
   @Test
-  void aCappedCollectionIsRestoredUnderAnotherName() throws InterruptedException {
-    assertThat(lines(log("shop.*", event(EventType.DELETE, "shop.log", OplogEvent.CAPPED))).get(1))
-        .endsWith("--as shop.log_before_200 -n shop");
-  }
+  void deletesInACappedCollectionAreNotRevertedOneByOne() throws InterruptedException {
+    BsonTimestamp at = new BsonTimestamp(200, 7);
+    OplogEvent event =
+        new OplogEvent(
+            EventType.DELETE,
+            "shop.log",
+            at,
+            at,
+            1200,
+            OplogEvent.CAPPED,
+            Origin.CLIENT,
+            Optional.of(OplogEvent.Delivery.PLAIN),
+            List.of());
 
-  @Test
-  void anIndexKeepsTheOrderOfItsFieldsItsValuesAndItsCollation() {
-    String index =
-        BsonDocument.parse(
-                """
-                {v: 2, key: {région: 1, '2024': -1}, name: 'a', partialFilterExpression:
-                  {n: {$in: [NumberLong('9007199254740993'), NumberDecimal('0.1'), 0.5]}}}\
-                """)
-            .toJson();
-
-    assertThat(IndexScript.of(event(EventType.DROP_INDEX, "shop.sales", index)))
-        .isEqualTo(
-            """
-            db.getSiblingDB("shop").runCommand({createIndexes: "sales", indexes: [{\
-            "key": new Map([["r\\u{e9}gion", 1], ["2024", -1]]), "name": "a", \
-            "partialFilterExpression": {"n": {"$in": [Long("9007199254740993"), \
-            EJSON.deserialize({"$numberDecimal":"0.1"}), 0.5]}}, \
-            "collation": {"locale": "simple"}}]})\
-            """);
+    assertThat(lines(log("shop.*", event)))
+        .contains("  setkeeper undo delete:200,7:shop.log shop -n shop");
   }
 }

@@ -1,6 +1,5 @@
-package io.setkeeper.backup.collection;
+package io.setkeeper.repository.collection;
 
-import io.setkeeper.repository.collection.CollectionName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -23,34 +22,34 @@ import org.bson.BsonValue;
  * @param indexes all but the index on {@code _id}
  * @param sharding its entry in {@code config.collections}, if it is sharded
  */
-record CollectionInfo(
+public record CollectionInfo(
     CollectionName name,
     BsonDocument entry,
     List<BsonDocument> indexes,
     Optional<BsonDocument> sharding,
     boolean hasZones) {
-  static final String TTL = "expireAfterSeconds";
-  static final BsonInt32 LONGEST_TTL = new BsonInt32(Integer.MAX_VALUE);
+  public static final String TTL = "expireAfterSeconds";
+  public static final BsonInt32 LONGEST_TTL = new BsonInt32(Integer.MAX_VALUE);
   private static final String USE_AS = ". Choose another name with --as";
 
-  BsonDocument options() {
+  public BsonDocument options() {
     return entry.getDocument("options", new BsonDocument());
   }
 
   /** The UUID, which a rename keeps. A view has none, so its definition identifies it. */
-  BsonValue identity() {
+  public BsonValue identity() {
     return entry.getDocument("info", new BsonDocument()).get("uuid", options());
   }
 
-  boolean isView() {
+  public boolean isView() {
     return entry.getString("type").getValue().equals("view");
   }
 
-  boolean isCapped() {
+  public boolean isCapped() {
     return options().getBoolean("capped", BsonBoolean.FALSE).getValue();
   }
 
-  boolean expires() {
+  public boolean expires() {
     return options().containsKey(TTL) || indexes.stream().anyMatch(it -> it.containsKey(TTL));
   }
 
@@ -59,7 +58,7 @@ record CollectionInfo(
    *
    * @param keepsTtlIndexes whether they stay, with the longest TTL
    */
-  CollectionInfo withoutExpiry(boolean keepsTtlIndexes) {
+  public CollectionInfo withoutExpiry(boolean keepsTtlIndexes) {
     BsonDocument options = options().clone();
     options.remove(TTL);
     List<BsonDocument> plain = indexes.stream().map(BsonDocument::clone).toList();
@@ -73,7 +72,7 @@ record CollectionInfo(
   }
 
   /** The commands that give a collection of its database the TTLs of this one. */
-  List<BsonDocument> expiryCommands(CollectionName target) {
+  public List<BsonDocument> expiryCommands(CollectionName target) {
     BsonDocument collMod = new BsonDocument("collMod", new BsonString(target.collection()));
     List<BsonDocument> commands = new ArrayList<>();
     if (options().containsKey(TTL)) {
@@ -89,7 +88,7 @@ record CollectionInfo(
   }
 
   /** Why this can't be restored under a name; empty if it can. */
-  Optional<String> obstacle(
+  public Optional<String> obstacle(
       CollectionName target, Optional<CollectionInfo> live, boolean onlyMissing) {
     return unsupported()
         .or(() ->
@@ -126,7 +125,7 @@ record CollectionInfo(
   }
 
   /** Why nothing can be restored into this live collection, whatever the backup has. */
-  Optional<String> obstacleAsTarget(boolean onlyMissing) {
+  public Optional<String> obstacleAsTarget(boolean onlyMissing) {
     return unsupported()
         .map(it ->
             name.isInternal()
@@ -144,7 +143,7 @@ record CollectionInfo(
    *
    * @param usage the result of {@link CatalogReader#usage}
    */
-  BsonDocument exceededLimits(BsonDocument usage) {
+  public BsonDocument exceededLimits(BsonDocument usage) {
     BsonDocument raised = new BsonDocument();
     for (String option : List.of("size", "max")) {
       long limit = options().getNumber(option, new BsonInt64(0)).longValue();
@@ -157,7 +156,7 @@ record CollectionInfo(
   }
 
   /** The fields that tell documents with the same {@code _id} apart. */
-  List<String> shardKeyWithoutId() {
+  public List<String> shardKeyWithoutId() {
     return sharding.stream()
         .flatMap(it -> it.getDocument("key").keySet().stream())
         .filter(it -> !it.equals("_id"))
@@ -167,7 +166,7 @@ record CollectionInfo(
   /**
    * The other collection of its GridFS bucket, if it has the name and the index that drivers use.
    */
-  Optional<CollectionName> gridFsPartner() {
+  public Optional<CollectionName> gridFsPartner() {
     return partner(".chunks", "files_id", ".files")
         .or(() -> partner(".files", "uploadDate", ".chunks"));
   }
@@ -185,7 +184,7 @@ record CollectionInfo(
   }
 
   /** The names of the options that another collection does not share. */
-  List<String> differences(CollectionInfo other) {
+  public List<String> differences(CollectionInfo other) {
     Set<String> names = new TreeSet<>(options().keySet());
     names.addAll(other.options().keySet());
     names.removeIf(it -> Objects.equals(options().get(it), other.options().get(it)));
@@ -200,7 +199,7 @@ record CollectionInfo(
   }
 
   /** The indexes that another collection has under no name. */
-  List<BsonDocument> indexesMissingIn(CollectionInfo other) {
+  public List<BsonDocument> indexesMissingIn(CollectionInfo other) {
     List<BsonDocument> present = other.indexes.stream().map(CollectionInfo::definition).toList();
     return indexes.stream().filter(it -> !present.contains(definition(it))).toList();
   }

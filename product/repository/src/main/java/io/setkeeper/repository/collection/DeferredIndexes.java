@@ -1,4 +1,4 @@
-package io.setkeeper.backup.mongod;
+package io.setkeeper.repository.collection;
 
 import com.mongodb.ReadConcern;
 import com.mongodb.WriteConcern;
@@ -18,7 +18,7 @@ public record DeferredIndexes(MongoClient mongod) {
   private static final String COLLECTION = "collection";
   private static final String INDEX = "index";
 
-  void add(BsonValue collectionUuid, BsonDocument index) {
+  public void add(BsonValue collectionUuid, BsonDocument index) {
     documents().insertOne(new BsonDocument(COLLECTION, collectionUuid).append(INDEX, index));
   }
 

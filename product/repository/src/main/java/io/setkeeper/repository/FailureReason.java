@@ -1,4 +1,4 @@
-package io.setkeeper.backup.task;
+package io.setkeeper.repository;
 
 import com.mongodb.MongoBulkWriteException;
 import com.mongodb.MongoCommandException;

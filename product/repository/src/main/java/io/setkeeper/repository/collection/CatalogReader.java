@@ -1,12 +1,10 @@
-package io.setkeeper.backup.collection;
+package io.setkeeper.repository.collection;
 
 import com.mongodb.ReadConcern;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoCollection;
 import com.mongodb.client.model.Filters;
 import com.mongodb.connection.ClusterType;
-import io.setkeeper.backup.mongod.DeferredIndexes;
-import io.setkeeper.repository.collection.CollectionName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -20,18 +18,18 @@ import org.bson.conversions.Bson;
  *
  * @param deferred present for a restored replica set
  */
-record CatalogReader(MongoClient client, Optional<DeferredIndexes> deferred) {
-  CatalogReader(MongoClient client) {
+public record CatalogReader(MongoClient client, Optional<DeferredIndexes> deferred) {
+  public CatalogReader(MongoClient client) {
     this(client, Optional.empty());
   }
 
-  List<String> names(String database) {
+  public List<String> names(String database) {
     return client.getDatabase(database).listCollectionNames().into(new ArrayList<>()).stream()
         .sorted()
         .toList();
   }
 
-  Optional<CollectionInfo> find(CollectionName name) {
+  public Optional<CollectionInfo> find(CollectionName name) {
     return Optional.ofNullable(
             client
                 .getDatabase(name.database())
@@ -72,7 +70,7 @@ record CatalogReader(MongoClient client, Optional<DeferredIndexes> deferred) {
   }
 
   /** The bytes and the number of a collection's documents, as {@code size} and {@code max}. */
-  BsonDocument usage(CollectionName name) {
+  public BsonDocument usage(CollectionName name) {
     BsonDocument sums =
         BsonDocument.parse(
             "{$group: {_id: null, size: {$sum: {$bsonSize: '$$ROOT'}}, max: {$sum: 1}}}");
@@ -80,17 +78,17 @@ record CatalogReader(MongoClient client, Optional<DeferredIndexes> deferred) {
         documents(name).aggregate(List.of(sums), BsonDocument.class).first(), BsonDocument::new);
   }
 
-  List<String> databases() {
+  public List<String> databases() {
     return client.listDatabaseNames().into(new ArrayList<>());
   }
 
   /** Whether the servers are routers. The client knows that after its first command. */
-  boolean isSharded() {
+  public boolean isSharded() {
     return client.getClusterDescription().getType() == ClusterType.SHARDED;
   }
 
   /** The default read concern may be {@code available}, which returns orphaned documents. */
-  MongoCollection<RawBsonDocument> documents(CollectionName name) {
+  public MongoCollection<RawBsonDocument> documents(CollectionName name) {
     return client
         .getDatabase(name.database())
         .getCollection(name.collection(), RawBsonDocument.class)

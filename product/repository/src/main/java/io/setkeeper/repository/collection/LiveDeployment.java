@@ -1,4 +1,4 @@
-package io.setkeeper.backup.collection;
+package io.setkeeper.repository.collection;
 
 import com.mongodb.MongoCommandException;
 import com.mongodb.MongoConnectionPoolClearedException;
@@ -6,27 +6,33 @@ import com.mongodb.MongoException;
 import com.mongodb.MongoSocketException;
 import com.mongodb.MongoTimeoutException;
 import com.mongodb.client.MongoClient;
-import io.setkeeper.backup.task.FailureReason;
 import io.setkeeper.mongodb.connection.ErrorCodes;
-import io.setkeeper.repository.collection.CollectionName;
+import io.setkeeper.repository.FailureReason;
 import io.setkeeper.system.Poll;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.bson.BsonArray;
+import org.bson.BsonBinaryReader;
+import org.bson.BsonBinaryWriter;
 import org.bson.BsonBoolean;
 import org.bson.BsonDocument;
+import org.bson.BsonDocumentReader;
 import org.bson.BsonInt32;
 import org.bson.BsonString;
 import org.bson.BsonValue;
+import org.bson.RawBsonDocument;
+import org.bson.io.BasicOutputBuffer;
+import org.bson.io.ByteBufferBsonInput;
 
 /**
  * The running replica set or sharded cluster. A request is repeated until a primary answers it, so
  * each must be idempotent.
  */
-final class LiveDeployment {
+public final class LiveDeployment {
   /** The errors of a failover, a restart or a busy lock (source: error_codes.yml). */
   private static final Set<Integer> TRANSIENT =
       Set.of(
@@ -40,17 +46,21 @@ final class LiveDeployment {
   /** A secondary that needs longer for one batch is stuck, and must not block the restore. */
   private static final Duration SECONDARY_TIMEOUT = Duration.ofMinutes(5);
 
+  /** Without this option, an empty timestamp becomes the current time. Old versions lack it. */
+  private static final String KEEP_TIMESTAMPS = "bypassEmptyTsReplacement";
+
   private final CatalogReader catalog;
   private final Consumer<String> out;
   private long maxAwaitedMembers = Long.MAX_VALUE;
+  private boolean keepsTimestamps = true;
 
-  LiveDeployment(MongoClient client, Consumer<String> out) {
+  public LiveDeployment(MongoClient client, Consumer<String> out) {
     this.catalog = new CatalogReader(client);
     this.out = out;
   }
 
   /** Repeats a request while it fails with a transient error. */
-  <T> T retry(Function<CatalogReader, T> request) throws InterruptedException {
+  public <T> T retry(Function<CatalogReader, T> request) throws InterruptedException {
     String reported = "";
     while (true) {
       try {
@@ -61,7 +71,7 @@ final class LiveDeployment {
         }
         String cause =
             e instanceof MongoTimeoutException
-                ? "no primary or router answers. Check setkeeper status, and that NetworkPolicies admit this pod"
+                ? "no primary or router answers. Check setkeeper status, and the NetworkPolicies"
                 : FailureReason.of(e);
         if (!cause.equals(reported)) {
           out.accept("Waiting for MongoDB: " + cause);
@@ -80,17 +90,17 @@ final class LiveDeployment {
         || (e.getCause() instanceof MongoException cause && isTransient(cause));
   }
 
-  Optional<CollectionInfo> find(CollectionName name) throws InterruptedException {
+  public Optional<CollectionInfo> find(CollectionName name) throws InterruptedException {
     return retry(it -> it.find(name));
   }
 
   /** Runs a command, and waits until a majority has its effect. */
-  void write(String database, BsonDocument command) throws InterruptedException {
+  public void write(String database, BsonDocument command) throws InterruptedException {
     write(database, command, Set.of());
   }
 
   /** Does the same, and ignores errors that an earlier attempt of the command can cause. */
-  void write(String database, BsonDocument command, Set<Integer> ignored)
+  public void write(String database, BsonDocument command, Set<Integer> ignored)
       throws InterruptedException {
     var _ =
         retry(_ -> {
@@ -115,10 +125,81 @@ final class LiveDeployment {
                 .formatted(command, e.getCode(), e.getErrorMessage()));
   }
 
+  /** Builds indexes. The default commit quorum would wait for a member that is down. */
+  public void buildIndexes(CollectionName name, List<BsonDocument> indexes)
+      throws InterruptedException {
+    BsonArray specifications = new BsonArray();
+    for (BsonDocument index : indexes) {
+      BsonDocument specification = index.clone();
+      specification.keySet().removeAll(Set.of("ns", "v", "background"));
+      // Otherwise the index would inherit the collection's collation.
+      specification.putIfAbsent("collation", new BsonDocument("locale", new BsonString("simple")));
+      specifications.add(specification);
+    }
+    write(
+        name.database(),
+        new BsonDocument("createIndexes", new BsonString(name.collection()))
+            .append("indexes", specifications)
+            .append("ignoreUnknownIndexOptions", BsonBoolean.TRUE)
+            .append("commitQuorum", new BsonString("majority")));
+    awaitSecondaries();
+  }
+
   /** Sends a command once. An unmet write concern is an error. */
-  BsonDocument send(String database, BsonDocument command) {
+  public BsonDocument send(String database, BsonDocument command) {
     return acknowledged(
         catalog.client().getDatabase(database).runCommand(command, BsonDocument.class));
+  }
+
+  /**
+   * Sends a command that writes documents once, in no particular order, and returns its errors.
+   *
+   * @param command {@code insert}, {@code update} or {@code delete}
+   * @param items its documents or statements
+   */
+  public List<BsonDocument> writeAll(
+      String command, CollectionName target, List<RawBsonDocument> items, boolean isValidated) {
+    BsonDocument reply;
+    try {
+      reply = send(target.database(), encoded(command, target, items, isValidated));
+    } catch (MongoCommandException e) {
+      if (!keepsTimestamps || !e.getErrorMessage().contains(KEEP_TIMESTAMPS)) {
+        throw e;
+      }
+      keepsTimestamps = false;
+      return writeAll(command, target, items, isValidated);
+    }
+    List<BsonDocument> errors =
+        reply.getArray("writeErrors", new BsonArray()).stream().map(BsonValue::asDocument).toList();
+    for (BsonDocument error : errors) {
+      if (isTransient(failure(error))) {
+        throw failure(error);
+      }
+    }
+    return errors;
+  }
+
+  /** The driver would decode documents that are nested in a command, and lose repeated fields. */
+  private RawBsonDocument encoded(
+      String command, CollectionName target, List<RawBsonDocument> items, boolean isValidated) {
+    try (BasicOutputBuffer buffer = new BasicOutputBuffer();
+        BsonBinaryWriter writer = new BsonBinaryWriter(buffer)) {
+      writer.writeStartDocument();
+      writer.writeString(command, target.collection());
+      writer.writeBoolean("ordered", false);
+      writer.writeBoolean("bypassDocumentValidation", !isValidated);
+      if (keepsTimestamps && !command.equals("delete")) {
+        writer.writeBoolean(KEEP_TIMESTAMPS, true);
+      }
+      writer.writeName("writeConcern");
+      writer.pipe(new BsonDocumentReader(majority()));
+      writer.writeStartArray(command.equals("insert") ? "documents" : command + "s");
+      items.forEach(
+          it -> writer.pipe(new BsonBinaryReader(new ByteBufferBsonInput(it.getByteBuffer()))));
+      writer.writeEndArray();
+      writer.writeEndDocument();
+      return new RawBsonDocument(buffer.getInternalBuffer(), 0, buffer.getSize());
+    }
   }
 
   private static BsonDocument acknowledged(BsonDocument reply) {
@@ -129,12 +210,12 @@ final class LiveDeployment {
   }
 
   /** An error in a reply, without its message, which can quote a document. */
-  static MongoException failure(BsonDocument error) {
+  public static MongoException failure(BsonDocument error) {
     int code = error.getNumber("code").intValue();
     return new MongoException(code, FailureReason.of(error));
   }
 
-  static BsonDocument majority() {
+  private static BsonDocument majority() {
     return writeConcern(new BsonString("majority"));
   }
 
@@ -146,7 +227,7 @@ final class LiveDeployment {
    * Waits until all available secondaries have the writes so far. A majority alone would let the
    * slowest one fall off the oplog. A router sends the no-op entry to every shard.
    */
-  void awaitSecondaries() throws InterruptedException {
+  public void awaitSecondaries() throws InterruptedException {
     Poll deadline = Poll.of(Duration.ZERO, SECONDARY_TIMEOUT);
     while (!retry(_ -> secondariesAcknowledge(deadline))) {
       out.accept("Waiting for a secondary that is behind");

@@ -1,10 +1,9 @@
-package io.setkeeper.backup.task;
+package io.setkeeper.repository;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.mongodb.MongoCommandException;
 import com.mongodb.ServerAddress;
-import io.setkeeper.repository.BackupFailure;
 import org.bson.BsonDocument;
 import org.junit.jupiter.api.Test;
 
