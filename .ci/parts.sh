@@ -18,8 +18,8 @@ random_minutes=40
 backup_modules='io/setkeeper/backup/**/*IT,io/setkeeper/repository/**/*IT'
 backup_agent='io/setkeeper/backup/agent/*IT'
 # A sandbox uses the restic of the user's machine, so these tests run only with the current one.
-sandbox_backups='io/setkeeper/integration/*Backup*IT,SecuredRestoreIT'
-sandbox_sharding=ClusterDayTwoIT,ClusterStatusIT,ClusterUpgradeAndRestoreIT,RouterIT,ShardedRehearsalIT,ShardedRestoreIT,ShardedSecurityIT,StuckRoutersIT,UpShardsIT
+sandbox_backups='io/setkeeper/integration/*Backup*IT,SecuredRestoreIT,UndoCommandIT'
+sandbox_sharding=ClusterDayTwoIT,ClusterStatusIT,ClusterUpgradeAndRestoreIT,RouterIT,ShardedRehearsalIT,ShardedRestoreIT,ShardedSecurityIT,ShardedUndoIT,StuckRoutersIT,UpShardsIT
 declare -A cluster=(
   [nodes]='BusyDiskIT,BusyNodeIT,DeadNodeIT,HistoryIT,NodeIT,WorkersIT'
   [maintenance]='RehearsalIT,SpreadIT,UnattendedIT'

@@ -3,6 +3,10 @@ package io.setkeeper.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.testkit.Checkout;
+import io.setkeeper.testkit.Cli;
+import io.setkeeper.testkit.Need;
+import io.setkeeper.testkit.Needs;
+import io.setkeeper.testkit.Printed;
 import io.setkeeper.testkit.Run;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,9 +35,30 @@ class ReadmeIT {
     type("docs/start/quickstart.md", directory);
   }
 
+  @Test
+  @Tag("long")
+  @Needs({Need.MONGOD, Need.RESTIC, Need.MONGOSH})
+  void theReadmesBadUpdateIsUndoneByThePrintedCommand(@TempDir Path directory) throws IOException {
+    String accident =
+        Printed.block(Files.readString(Readme.named("README.md").file()), "updateMany");
+    assertThat(Files.readString(Readme.named("README.zh-CN.md").file())).contains(accident);
+
+    type(
+        List.of(
+            "export TMPDIR=$XDG_STATE_HOME",
+            accident.replace("up --detach", "up --detach --mongod " + Cli.MONGOD)
+                + " | tee $TMPDIR/log",
+            "./$(grep -o 'setkeeper undo .*' $TMPDIR/log) --yes",
+            "mongosh \"$uri\" --quiet --eval 'db.orders.countDocuments({state: \"paid\"})' | grep -x 200"),
+        directory);
+  }
+
   private static void type(String page, Path directory) throws IOException {
-    Path script =
-        Files.writeString(directory.resolve("page.sh"), script(Readme.named(page).commands()));
+    type(Readme.named(page).commands(), directory);
+  }
+
+  private static void type(List<String> commands, Path directory) throws IOException {
+    Path script = Files.writeString(directory.resolve("page.sh"), script(commands));
     var state = Map.of("XDG_STATE_HOME", directory.toString());
 
     Run run = Run.of(Checkout.ROOT, state, List.of("bash", script.toString()));

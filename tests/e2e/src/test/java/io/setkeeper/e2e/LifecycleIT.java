@@ -592,7 +592,7 @@ class LifecycleIT {
               TestSet.patiently("both accidents in the log")
                   .until(() -> terminal.type(search), it -> it.contains("documents deleted"));
           for (String name : List.of("shop.carts", "shop.visits")) {
-            terminal.type(Printed.command(log, "setkeeper restore", "--collection " + name));
+            terminal.type(Printed.command(log, "setkeeper undo", ":" + name) + " --yes");
           }
 
           assertThat(carts.distinct("item", String.class))
@@ -752,7 +752,7 @@ class LifecycleIT {
                                   + " --collection shop.visits --since @"
                                   + (drop.getTime() - 30)),
                       it -> it.contains("collection dropped"));
-          String time = log.replaceFirst("(?s).*--to (before:\\S+).*", "$1");
+          String time = log.replaceFirst("(?s).*setkeeper undo (drop:\\S+).*", "$1");
           Cli restore =
               terminal.command(
                   documented("backup/restore-in-place", "--to").replaceFirst("'[^']*'", time)

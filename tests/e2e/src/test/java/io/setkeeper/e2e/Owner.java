@@ -1,7 +1,12 @@
 package io.setkeeper.e2e;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.mongodb.MongoException;
 import com.mongodb.ReadConcern;
+import com.mongodb.client.MongoCollection;
+import com.mongodb.client.model.Filters;
+import com.mongodb.client.model.Updates;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetSpec;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -21,6 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
+import org.bson.Document;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -74,6 +80,7 @@ final class Owner {
       case ROTATE_APPLICATIONS_PASSWORD -> rotateTheApplicationsPassword();
       case ROTATE_CERTIFICATES -> List.of(editing("rotate certificates statefulset/shop"));
       case BACK_UP -> List.of(setkeeper("backup now"));
+      case UNDO -> undoAnUpdate("orders_" + pick);
       case RESTORE_COLLECTION -> restoreTheLists("lists_" + pick, restorableSecond(pick));
       case RESTORE_NEW_SET -> restoreANewSet(restorableSecond(pick));
       case RESTORE_IN_PLACE -> restoreInPlace(restorableSecond(pick));
@@ -140,6 +147,43 @@ final class Owner {
           recording.awaitWritesAfter(Instant.now().plus(CLIENTS_ARE_REMEMBERED).toEpochMilli());
         }),
         editing(rotate + " --finish"));
+  }
+
+  /** The accident and a later write precede the round's faults. */
+  private List<Step> undoAnUpdate(String name) {
+    MongoCollection<Document> orders = shop.database("shop").getCollection(name);
+    orders.insertMany(
+        IntStream.range(0, 5000)
+            .mapToObj(it -> new Document("_id", it).append("total", it))
+            .toList());
+    orders.updateMany(Filters.empty(), Updates.set("total", -1));
+    orders.updateOne(Filters.eq(7), Updates.set("note", "later"));
+    long rewinds = recording.history().all(Event.Rewind.class).count();
+    String log =
+        TestSet.patiently("the update in the log")
+            .until(
+                () ->
+                    set.clusterCli()
+                        .run("backup", "log", "--since=5m", "--collection=shop." + name)
+                        .out(),
+                it -> it.matches("(?s).*5,000 documents updated.*setkeeper undo.*"));
+    String event = log.replaceFirst("(?s).*setkeeper undo (\\S+).*", "$1");
+    return List.of(
+        type("setkeeper undo " + event + WHERE + " --yes"),
+        then(() -> {
+          // An in-place restore of the same round has taken the orders away.
+          if (recording.history().all(Event.Rewind.class).count() == rewinds) {
+            TestSet.patiently("the orders as they were")
+                .ignoreExceptions()
+                .untilAsserted(() -> {
+                  MongoCollection<Document> now = shop.database("shop").getCollection(name);
+                  assertThat(
+                          now.countDocuments(Document.parse("{$expr: {$eq: ['$_id', '$total']}}")))
+                      .isEqualTo(5000);
+                  assertThat(now.countDocuments(Filters.eq("note", "later"))).isOne();
+                });
+          }
+        }));
   }
 
   private List<Step> restoreTheLists(String name, LongSupplier second) {

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.mongodb.MongoSecurityException;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
+import com.mongodb.client.model.Filters;
+import com.mongodb.client.model.Updates;
 import io.setkeeper.fixture.Backups;
 import io.setkeeper.fixture.Connected;
 import io.setkeeper.fixture.IdleConsumer;
@@ -18,15 +20,20 @@ import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
 import io.setkeeper.testkit.Run;
 import io.setkeeper.testkit.Shell;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.Map;
+import org.bson.Document;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import tools.jackson.databind.JsonNode;
 
 /** The ways back to the time before an accident, in a sandbox. */
 @Needs({Need.MONGOD, Need.RESTIC, Need.KUBECTL})
@@ -58,6 +65,54 @@ class RestoreModesIT {
           .containsExactly("wanted");
       assertThat(Orders.of(client).distinct("_id", String.class))
           .containsExactlyInAnyOrder("wanted", "accident");
+    }
+  }
+
+  @Test
+  @Order(2)
+  void anUpdateIsUndoneWithoutTheLaterWritesAndItsConflictIsInAPrivateFile() throws IOException {
+    try (MongoClient client = set.connect()) {
+      Accidents shop = Accidents.in(setkeeper, client, "updated");
+      shop.orders().updateMany(Filters.empty(), Updates.set("state", "cancelled"));
+      shop.orders().updateOne(Filters.eq(1), Updates.set("note", "call first"));
+      shop.orders().updateOne(Filters.eq(2), Updates.set("state", "shipped"));
+      shop.orders().insertOne(new Document("_id", 200).append("state", "cancelled"));
+      JsonNode event = shop.event("200 documents updated.*: state");
+
+      assertThat(setkeeper.ok(Accidents.command(event, "--dry-run")))
+          .containsPattern("state +200 +199 +1");
+      assertThat(setkeeper.run(Accidents.command(event)).all()).contains("add --yes");
+      assertThat(shop.count("cancelled")).containsExactly(200L);
+      Run undo = setkeeper.run(Accidents.command(event, "--yes", "--save-to=" + set.directory()));
+
+      assertThat(undo.exitCode()).as(undo.all()).isEqualTo(1);
+      assertThat(shop.count("open", "paid", "shipped", "cancelled"))
+          .containsExactly(99L, 100L, 1L, 1L);
+      assertThat(shop.orders().countDocuments(Filters.eq("note", "call first"))).isOne();
+      assertThat(undo.all()).doesNotContain("shipped", "cancelled", "worker");
+      Path file = Path.of(undo.out().replaceFirst("(?s).*The conflicts are in (\\S+).*", "$1"));
+      assertThat(file).content().contains("\"old\": \"open\"", "\"current\": \"shipped\"");
+      assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+          .isEqualTo("rw-------");
+      assertThat(setkeeper.ok("history")).contains("Undo ended: shop.updated: reverted 199 of 200");
+    }
+  }
+
+  @Test
+  @Order(3)
+  void aDeleteIsUndoneWithoutTheDocumentThatWasErasedLaterAndThatUndoIsAnEvent() {
+    try (MongoClient client = set.connect()) {
+      Accidents shop = Accidents.in(setkeeper, client, "deleted");
+      shop.orders().deleteMany(Filters.lt("_id", 50));
+      shop.orders().deleteOne(Filters.eq(77));
+
+      String said = setkeeper.ok(Accidents.command(shop.event("50 documents deleted.*"), "--yes"));
+
+      assertThat(shop.orders().countDocuments()).isEqualTo(199);
+      assertThat(shop.orders().countDocuments(Filters.eq(77))).isZero();
+      JsonNode inserts = shop.event("50 documents inserted.*", "--inserts");
+      assertThat(said)
+          .contains("To take this undo back: setkeeper undo " + inserts.path("event").asString());
     }
   }
 
@@ -199,6 +254,8 @@ class RestoreModesIT {
         .doesNotContain("Restart your applications");
     assertThat(orders.ids()).containsExactlyInAnyOrder("wanted", "accident");
 
+    assertThat(setkeeper.ok("history"))
+        .contains("switched to the restored data", "switched to the previous data");
     assertThat(setkeeper.ok("restore", "--in-place", "--finish"))
         .contains("mongo-2-restored-")
         .doesNotContain("-previous-");

@@ -15,6 +15,7 @@ public enum Operation {
   ROTATE_APPLICATIONS_PASSWORD(Restarts.NONE),
   ROTATE_CERTIFICATES(Restarts.NONE),
   BACK_UP(Restarts.NONE),
+  UNDO(Restarts.NONE),
   RESTORE_COLLECTION(Restarts.NONE),
   RESTORE_NEW_SET(Restarts.NONE),
   RESTORE_IN_PLACE(Restarts.ALL_AT_ONCE);
