@@ -37,6 +37,7 @@
     <module>product/operations</module>
     <module>product/restore</module>
     <module>product/rehearsal</module>
+    <module>product/undo</module>
     <module>product/maintenance</module>
     <module>product/web</module>
     <module>product/glusterfs</module>
@@ -236,6 +237,11 @@
       <dependency>
         <groupId>io.setkeeper</groupId>
         <artifactId>setkeeper-rehearsal</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.setkeeper</groupId>
+        <artifactId>setkeeper-undo</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -30,6 +30,10 @@
     </dependency>
     <dependency>
       <groupId>io.setkeeper</groupId>
+      <artifactId>setkeeper-undo</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.setkeeper</groupId>
       <artifactId>setkeeper-maintenance</artifactId>
     </dependency>
     <dependency>

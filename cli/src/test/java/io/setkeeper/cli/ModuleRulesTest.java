@@ -269,13 +269,8 @@ class ModuleRulesTest {
               Map.entry("authoring", operationsOn("engine")),
               Map.entry("operations", operationsOn("history", "engine", "authoring")),
               Map.entry("restore", operationsOn("engine", "authoring", "operations")),
-              Map.entry(
-                  "rehearsal",
-                  Stream.concat(
-                          operationsOn("system", "engine", "authoring", "operations", "restore")
-                              .stream(),
-                          Stream.of("com.mongodb.", "org.bson."))
-                      .toList()),
+              Map.entry("rehearsal", driversOnRestore()),
+Map.entry("undo", driversOnRestore()),
               Map.entry(
                   "maintenance",
                   List.of(
@@ -335,7 +330,11 @@ class ModuleRulesTest {
           .importPackages("io.setkeeper");
 
   /** The dependencies that the four modules of the operations share, and these modules. */
-  private static List<String> operationsOn(String... modules) {
+  private static List<String> driversOnRestore() {
+ return Stream.concat(operationsOn("system", "engine", "authoring", "operations", "restore").stream(), Stream.of("com.mongodb.", "org.bson.")).toList();
+}
+
+private static List<String> operationsOn(String... modules) {
     return Stream.concat(
             Stream.of(modules).map(it -> BASE + it + "."),
             Stream.of(

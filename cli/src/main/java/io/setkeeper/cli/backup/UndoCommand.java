@@ -22,9 +22,9 @@ import io.setkeeper.restore.common.RestoreRequest;
 import io.setkeeper.restore.common.RestoreTarget;
 import io.setkeeper.restore.common.RestoreTime;
 import io.setkeeper.restore.newset.RestoreProcedure;
-import io.setkeeper.restore.undo.OtherUndo;
-import io.setkeeper.restore.undo.UndoRequest;
-import io.setkeeper.restore.undo.UndoRun;
+import io.setkeeper.undo.OtherUndo;
+import io.setkeeper.undo.UndoRequest;
+import io.setkeeper.undo.UndoRun;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
@@ -54,7 +54,7 @@ import picocli.CommandLine.Spec;
       KubernetesPermissions.WHICH_CLUSTER
     },
     exitCodeList = {
-      "0:the event is undone",
+      "0:the event is undone, or the restore that it needs has succeeded",
       "1:the event is undone, except for conflicts",
       "2:failed, or not confirmed; the message says why"
     })

@@ -119,7 +119,7 @@ public record UnfinishedRestore(
               state.belongsToRehearsal() ? "Rehearsal with the data of" : "Unfinished restore to";
           case AT -> "Temporary set with the data of";
           case COLLECTIONS ->
-              state.isUndo()
+              state.belongsToUndo()
                   ? "Unfinished undo of the event at"
                   : "Unfinished restore of collections to";
           case IN_PLACE -> "Unfinished in-place restore to";

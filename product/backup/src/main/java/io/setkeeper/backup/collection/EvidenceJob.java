@@ -11,6 +11,7 @@ import io.setkeeper.repository.undo.Evidence;
 import io.setkeeper.repository.undo.OldDocuments;
 import io.setkeeper.system.FileTree;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -30,7 +31,8 @@ record EvidenceJob(RestoredData data, Path directory, Path work, Consumer<String
   private static final String COLLECTED = "collected";
 
   void run(CollectionSelection selection) throws IOException, InterruptedException {
-    if (data.checkpoint().read(COLLECTED).isEmpty()) {
+    if (data.checkpoint().read(COLLECTED).isEmpty()
+        || !Files.exists(Evidence.writesIn(directory))) {
       EventId event = EventId.parse(selection.undo().orElseThrow().id()).orElseThrow();
       try (LoopbackServers servers = new LoopbackServers()) {
         Optional<OldDocuments> old = Optional.empty();

@@ -10,7 +10,7 @@ import io.setkeeper.repository.history.Limit;
 import io.setkeeper.repository.history.OplogSegment;
 import io.setkeeper.repository.history.RecoveryPlan;
 import io.setkeeper.repository.log.OplogEvent;
-import io.setkeeper.repository.undo.OplogSource;
+import io.setkeeper.repository.undo.CommittedOplog;
 import io.setkeeper.system.Poll;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,7 +29,7 @@ import org.bson.RawBsonDocument;
  */
 public record ArchiveSource(
     String name, BackupSettings settings, BsonTimestamp end, Path work, Consumer<String> out)
-    implements OplogSource {
+    implements CommittedOplog {
   /** The archive is saved at least once a minute. */
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
 

@@ -82,7 +82,8 @@ public final class LiveDeployment {
     }
   }
 
-  private static boolean isTransient(MongoException e) {
+  /** Whether an error is that of a failover, a restart or a busy lock. */
+  public static boolean isTransient(MongoException e) {
     return e instanceof MongoSocketException
         || e instanceof MongoTimeoutException
         || e instanceof MongoConnectionPoolClearedException

@@ -1,13 +1,14 @@
 package io.setkeeper.repository.undo;
 
-import io.setkeeper.core.state.Plural;
 import io.setkeeper.repository.log.EventId;
 import io.setkeeper.repository.log.OplogEvent.Delivery;
 import io.setkeeper.repository.log.OplogEvent.EventType;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The decision which writes belong to an event. The oplog does not say which command made an entry,
@@ -19,6 +20,9 @@ import java.util.Map;
  * <p>It must {@link #count} all writes, shard by shard, before it can decide.
  */
 final class Attribution {
+  /** The seconds within which a write may continue the event. */
+  static final int NEXT = 6;
+
   private final EventId event;
   private final EventId.Burst burst;
 
@@ -28,16 +32,21 @@ final class Attribution {
   /** Those with at least the event's minimum of documents. */
   private final Map<String, Batch> large = new HashMap<>();
 
+  /** Those that have sent the event's large batches. */
+  private final Set<String> sessions = new HashSet<>();
+
   private long ungrouped;
   private long inLargeCommands;
 
   private static final class Batch {
+    final String session;
     final long number;
     boolean isGrouped;
     long documents;
     long duringEvent;
 
-    Batch(long number) {
+    Batch(String session, long number) {
+      this.session = session;
       this.number = number;
     }
   }
@@ -47,8 +56,8 @@ final class Attribution {
     this.burst = event.burst().orElseThrow();
   }
 
-  void count(Write write) {
-    Write.Sender sender = write.sender();
+  void count(DocumentWrite write) {
+    DocumentWrite.Sender sender = write.sender();
     if (!isNear(write) || sender.isPlain()) {
       return;
     }
@@ -57,7 +66,7 @@ final class Attribution {
       batch = newest.get(sender.session());
     }
     if (batch == null || batch.number != sender.number()) {
-      batch = new Batch(sender.number());
+      batch = new Batch(sender.session(), sender.number());
       newest.put(sender.session(), batch);
     }
     batch.isGrouped |= sender.isGrouped();
@@ -70,6 +79,7 @@ final class Attribution {
 
   /** Ends the counting. */
   void finish() {
+    own().forEach(it -> sessions.add(it.session));
     for (Batch batch : large.values()) {
       if (batch.isGrouped) {
         ungrouped -= batch.duringEvent;
@@ -79,7 +89,7 @@ final class Attribution {
     }
   }
 
-  boolean isAccident(Write write) {
+  boolean isAccident(DocumentWrite write) {
     if (!resemblesAccident(write)) {
       return false;
     }
@@ -88,12 +98,12 @@ final class Attribution {
   }
 
   /** Whether the old documents lack it. Inserts need none, and may precede their event's start. */
-  boolean followsOldVersion(Write write) {
+  boolean followsOldVersion(DocumentWrite write) {
     return event.type() == EventType.INSERT || write.at().compareTo(event.first()) >= 0;
   }
 
   /** Whether it would belong to the event, if it had been made during it. */
-  boolean resemblesAccident(Write write) {
+  boolean resemblesAccident(DocumentWrite write) {
     if (!isNear(write) || write.sender().isPlain()) {
       return isNear(write) && burst.delivery() == Delivery.PLAIN;
     }
@@ -110,48 +120,53 @@ final class Attribution {
   }
 
   /**
-   * Why writes of the application may be among the event's, or some of the event's may be missing.
-   *
-   * @param similar the writes to other documents that resemble the event's
+   * Whether a session of the event's batches has sent it at that time, in a batch that is too
+   * small.
    */
-  List<String> doubts(long similar) {
-    List<String> doubts = new ArrayList<>();
-    boolean isSingle = burst.delivery() == Delivery.SINGLE;
-    long batches =
-        large.values().stream()
-            .filter(it -> it.duringEvent > 0 && it.isGrouped != isSingle)
-            .count();
-    if (isSingle && !isMostlyLarge()) {
-      doubts.add("The writes were sent one by one, as those of an application are");
-    } else if (burst.delivery() != Delivery.PLAIN && batches > 1) {
-      doubts.add(
-          "The writes came in %d batches, which may have different causes".formatted(batches));
-    }
-    if (isSingle && isMostlyLarge() && ungrouped > inLargeCommands) {
-      doubts.add(
-          "%s of that time came in batches of fewer than %d, and will stay. To include them, write single1 in the event's name"
-              .formatted(Plural.of(ungrouped - inLargeCommands, "write"), burst.minimum()));
-    }
-    if (similar > 0) {
-      doubts.add(
-          "The collection got %s of the same kind within two minutes of the event"
-              .formatted(Plural.of(similar, "other write")));
-    }
-    return doubts;
+  boolean isLeftOver(DocumentWrite write) {
+    DocumentWrite.Sender sender = write.sender();
+    return isNear(write)
+        && isWithin(write, NEXT)
+        && sessions.contains(sender.session())
+        && !large.containsKey(sender.batch())
+        && !isAccident(write);
   }
 
-  private boolean isNear(Write write) {
+  /** Whether it was made at most some seconds before or after the event. */
+  boolean isWithin(DocumentWrite write, int seconds) {
+    return write.at().compareTo(WriteReader.shifted(event.first(), -seconds)) >= 0
+        && write.at().compareTo(WriteReader.shifted(burst.last(), seconds)) <= 0;
+  }
+
+  /** Why the way in which the event's writes were sent does not set them apart. */
+  Optional<String> doubt() {
+    boolean isSingle = burst.delivery() == Delivery.SINGLE;
+    if (isSingle && !isMostlyLarge()) {
+      return Optional.of("The writes were sent one by one, as those of an application are");
+    }
+    long batches = own().count();
+    return Optional.of(
+            "The writes came in %d batches, which may have different causes".formatted(batches))
+        .filter(_ -> batches > 1);
+  }
+
+  private Stream<Batch> own() {
+    return large.values().stream()
+        .filter(it ->
+            it.duringEvent > 0
+                && burst.delivery() == (it.isGrouped ? Delivery.BATCH : Delivery.SINGLE));
+  }
+
+  private boolean isNear(DocumentWrite write) {
     return write.collection().equals(event.collection().collection()) && isAround(write);
   }
 
   /** Whether it has the event's type, and about its time. */
-  boolean isAround(Write write) {
-    return write.type() == event.type()
-        && write.at().compareTo(WriteReader.shifted(event.first(), -WriteReader.LEAD)) >= 0
-        && write.at().compareTo(WriteReader.shifted(burst.last(), WriteReader.LEAD)) <= 0;
+  boolean isAround(DocumentWrite write) {
+    return write.type() == event.type() && isWithin(write, WriteReader.LEAD);
   }
 
-  private boolean isDuringEvent(Write write) {
+  private boolean isDuringEvent(DocumentWrite write) {
     return write.at().compareTo(event.first()) >= 0 && write.at().compareTo(burst.last()) <= 0;
   }
 }

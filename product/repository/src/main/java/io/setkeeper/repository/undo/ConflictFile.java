@@ -22,7 +22,7 @@ final class ConflictFile implements AutoCloseable {
     this.out = Files.newBufferedWriter(file);
   }
 
-  void add(CollectionName collection, BsonValue id, Verdict verdict) throws IOException {
+  void add(CollectionName collection, BsonValue id, DocumentVerdict verdict) throws IOException {
     for (Conflict conflict : verdict.conflicts()) {
       BsonDocument line =
           new BsonDocument("collection", new BsonString(collection.toString()))

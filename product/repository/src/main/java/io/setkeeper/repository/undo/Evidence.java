@@ -21,8 +21,8 @@ import org.bson.BsonTimestamp;
  * The past of an event's documents, in a directory: their versions directly before the event, and
  * all writes to them since. The members have that for some minutes, and the backups afterwards.
  *
- * @param positions for each {@link OplogSource}, the entry up to which it was read
- * @param doubts see {@link Attribution#doubts}
+ * @param positions for each {@link CommittedOplog}, the entry up to which it was read
+ * @param doubts see {@link Doubts}
  */
 public record Evidence(Path directory, Map<String, BsonTimestamp> positions, List<String> doubts) {
   private static final int FORMAT = 1;
@@ -47,7 +47,7 @@ public record Evidence(Path directory, Map<String, BsonTimestamp> positions, Lis
    */
   public static Evidence collect(
       EventId event,
-      List<? extends OplogSource> oplogs,
+      List<? extends CommittedOplog> oplogs,
       Optional<OldDocuments> old,
       Path directory,
       Consumer<String> out)
@@ -96,7 +96,8 @@ public record Evidence(Path directory, Map<String, BsonTimestamp> positions, Lis
     return writesIn(directory);
   }
 
-  private static Path writesIn(Path directory) {
+  /** The file in such a directory that has the documents. */
+  public static Path writesIn(Path directory) {
     return directory.resolve("writes");
   }
 }

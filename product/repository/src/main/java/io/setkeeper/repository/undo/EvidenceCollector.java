@@ -52,14 +52,14 @@ final class EvidenceCollector {
   }
 
   /** Reads the oplogs, and returns how far. */
-  Map<String, BsonTimestamp> read(List<? extends OplogSource> oplogs) throws InterruptedException {
+  Map<String, BsonTimestamp> read(List<? extends CommittedOplog> oplogs) throws InterruptedException {
     if (old.isPresent()) {
       // If the versions have expired, the oplog is long, and would be read in vain.
       old.get().find(event.collection(), List.of(new BsonMinKey()), _ -> {});
     }
     Map<String, BsonTimestamp> positions = new HashMap<>();
     BsonTimestamp from = WriteReader.shifted(event.first(), -WriteReader.LEAD);
-    for (OplogSource oplog : oplogs) {
+    for (CommittedOplog oplog : oplogs) {
       WriteReader reader =
           new WriteReader(
               collections,
@@ -89,7 +89,7 @@ final class EvidenceCollector {
       findOld(
           collection,
           this::isAccident,
-          it -> selected.add(Write.ofOld(collection.collection(), it)));
+          it -> selected.add(DocumentWrite.ofOld(collection.collection(), it)));
     }
     IdFilter touched = new IdFilter();
     all.forEach(it -> {
@@ -97,19 +97,22 @@ final class EvidenceCollector {
         touched.add(it.id());
       }
     });
-    AtomicLong similar = new AtomicLong();
+    Doubts doubts = new Doubts(event, attribution);
     all.forEach(it -> {
       boolean isAccident = isAccident(it);
+      if (isAccident) {
+        doubts.addAccident(it);
+      }
       if (!touched.mayContain(it.id())) {
-        similar.addAndGet(attribution.resemblesAccident(it) ? 1 : 0);
+        doubts.addOther(it);
       } else if (attribution.followsOldVersion(it)) {
         selected.add(it.asAccident(isAccident));
       }
     });
-    return attribution.doubts(similar.get());
+    return doubts.sentences();
   }
 
-  private boolean isAccident(Write write) {
+  private boolean isAccident(DocumentWrite write) {
     if (attribution.isAccident(write)) {
       return true;
     }
@@ -120,7 +123,7 @@ final class EvidenceCollector {
   }
 
   private void findOld(
-      CollectionName collection, Predicate<Write> which, Consumer<RawBsonDocument> to)
+      CollectionName collection, Predicate<DocumentWrite> which, Consumer<RawBsonDocument> to)
       throws IOException, InterruptedException {
     if (old.isEmpty()) {
       return;

@@ -103,6 +103,11 @@ record FieldPath(List<String> names) {
     return value;
   }
 
+  /** Whether a document has a value here, apart from the order of its fields. */
+  boolean has(Optional<BsonValue> value, Optional<BsonValue> document) {
+    return differences(value, in(document)).isEmpty();
+  }
+
   /** A copy of a document that has the value of another one here. It must have the parent. */
   Optional<BsonValue> copy(Optional<BsonValue> from, Optional<BsonValue> into) {
     return with(into, 0, in(from));

@@ -1,8 +1,12 @@
 package io.setkeeper.repository.undo;
 
+import com.mongodb.client.model.Aggregates;
+import com.mongodb.client.model.Filters;
 import io.setkeeper.repository.collection.CollectionName;
+import io.setkeeper.repository.collection.LiveDeployment;
 import io.setkeeper.repository.log.EventId;
 import io.setkeeper.repository.log.OplogEvent.EventType;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -10,7 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bson.BsonDocument;
+import org.bson.BsonNumber;
 import org.bson.BsonValue;
+import org.bson.conversions.Bson;
 
 /**
  * The files that an event in a GridFS bucket has inserted or deleted. A file's document and its
@@ -44,20 +50,43 @@ final class GridFs {
     return Optional.ofNullable(document.get(hasChunks(collection) ? "files_id" : "_id"));
   }
 
+  /** The {@code _id}s of those files whose chunks are not all in the running collection. */
+  static List<BsonValue> incomplete(
+      List<BsonDocument> files, LiveDeployment live, CollectionName chunks)
+      throws InterruptedException {
+    List<Bson> count =
+        List.of(
+            Aggregates.match(
+                Filters.in("files_id", files.stream().map(it -> it.get("_id")).toList())),
+            Aggregates.sortByCount("$files_id"));
+    Map<BsonValue, Long> found = new HashMap<>();
+    live.retry(it -> it.documents(chunks).aggregate(count).into(new ArrayList<>()))
+        .forEach(it -> found.put(it.get("_id"), it.getNumber("count").longValue()));
+    return files.stream()
+        .filter(it ->
+            it.get("length") instanceof BsonNumber length
+                && it.get("chunkSize") instanceof BsonNumber size
+                && size.longValue() > 0
+                && found.getOrDefault(it.get("_id"), 0L)
+                    < Math.ceilDiv(length.longValue(), size.longValue()))
+        .map(it -> it.get("_id"))
+        .toList();
+  }
+
   /** Notes the file of a chunk, which the entry of its delete does not name. */
   void addChunk(String collection, BsonDocument chunk) {
     fileOf(collection, chunk).ifPresent(it -> filesOfChunks.put(chunk.get("_id"), it));
   }
 
-  void addFileOf(Write write) {
+  void addFileOf(DocumentWrite write) {
     fileOf(write).ifPresent(files::add);
   }
 
-  boolean hasFileOf(Write write) {
+  boolean hasFileOf(DocumentWrite write) {
     return fileOf(write).filter(files::contains).isPresent();
   }
 
-  private Optional<BsonValue> fileOf(Write write) {
+  private Optional<BsonValue> fileOf(DocumentWrite write) {
     return hasChunks(write.collection()) && write.type() == EventType.DELETE
         ? Optional.ofNullable(filesOfChunks.get(write.id()))
         : fileOf(write.collection(), write.body());

@@ -19,7 +19,7 @@ import org.bson.BsonValue;
 final class Histories implements AutoCloseable {
   private final List<WriteFile> parts = new ArrayList<>();
   private final IdFilter touched = new IdFilter();
-  private final Map<BsonValue, List<Write>> loaded = new HashMap<>();
+  private final Map<BsonValue, List<DocumentWrite>> loaded = new HashMap<>();
   private final CollectionName collection;
 
   Histories(CollectionName collection, Path directory, int count) throws IOException {
@@ -38,14 +38,14 @@ final class Histories implements AutoCloseable {
   }
 
   /** Adds a write of the {@link Evidence}. */
-  void add(Write write) {
+  void add(DocumentWrite write) {
     BsonValue id = write.id();
     touched.add(id);
     parts.get(IdFilter.hash(id) % parts.size()).add(write);
   }
 
   /** Adds a newer write, if it is to one of the documents. */
-  void addNewer(Write write) {
+  void addNewer(DocumentWrite write) {
     BsonValue id = write.id();
     if (touched.mayContain(id)) {
       add(write);
@@ -73,7 +73,7 @@ final class Histories implements AutoCloseable {
   }
 
   /** The writes to the documents with an {@code _id} of the loaded part. */
-  List<Write> of(BsonValue id) {
+  List<DocumentWrite> of(BsonValue id) {
     return loaded.getOrDefault(id, List.of());
   }
 

@@ -23,7 +23,7 @@ import org.bson.conversions.Bson;
  * @param set a client that follows its primary
  */
 public record LiveOplog(String name, LiveDeployment set, List<CollectionName> collections)
-    implements OplogSource {
+    implements CommittedOplog {
   private static final int MAJORITY_NOT_AVAILABLE_YET = 134;
   private static final int OVERWRITTEN = 136;
   private static final BsonDocument INITIATION = BsonDocument.parse("{msg: 'initiating set'}");
@@ -32,7 +32,7 @@ public record LiveOplog(String name, LiveDeployment set, List<CollectionName> co
   public BsonTimestamp read(BsonTimestamp from, BsonTimestamp needed, Consumer<RawBsonDocument> to)
       throws InterruptedException {
     requireSince(needed);
-    BsonTimestamp newest = scan(from, from, to);
+    BsonTimestamp newest = scan(from, new BsonTimestamp(), to);
     requireSince(needed);
     return newest;
   }
@@ -70,6 +70,11 @@ public record LiveOplog(String name, LiveDeployment set, List<CollectionName> co
       throw gap();
     }
     return newest;
+  }
+
+  /** Waits until a majority has every write that the primary has got, so that a read shows it. */
+  void awaitMajority() throws InterruptedException {
+    set.write("admin", BsonDocument.parse("{appendOplogNote: 1, data: {msg: 'setkeeper undo'}}"));
   }
 
   private BsonTimestamp scan(BsonTimestamp from, BsonTimestamp known, Consumer<RawBsonDocument> to)

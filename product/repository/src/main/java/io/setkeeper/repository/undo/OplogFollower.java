@@ -19,7 +19,7 @@ final class OplogFollower {
    * @param known the last entry in the evidence; empty for a shard that was added after the event
    */
   OplogFollower(
-      LiveOplog oplog, BsonTimestamp start, Optional<BsonTimestamp> known, Consumer<Write> to) {
+      LiveOplog oplog, BsonTimestamp start, Optional<BsonTimestamp> known, Consumer<DocumentWrite> to) {
     BsonTimestamp end = known.orElse(start);
     this.oplog = oplog;
     this.after = end;
@@ -34,6 +34,10 @@ final class OplogFollower {
                 to.accept(write);
               }
             });
+  }
+
+  void awaitMajority() throws InterruptedException {
+    oplog.awaitMajority();
   }
 
   /** Passes on the writes that a majority has got since the last call. */

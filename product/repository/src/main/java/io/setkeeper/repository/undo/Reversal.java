@@ -16,10 +16,10 @@ final class Reversal {
   private static final int MOST_ATTEMPTS = 20;
 
   private final BsonValue id;
-  private final List<Write> writes;
+  private final List<DocumentWrite> writes;
   private final UndoScope scope;
   private final Map<FieldPath, Conflict.Cause> failed = new HashMap<>();
-  private List<Verdict> verdicts = List.of();
+  private List<DocumentVerdict> verdicts = List.of();
   private int decidedOn;
   private List<FieldPath> sent = List.of();
   private boolean isOneByOne;
@@ -30,7 +30,7 @@ final class Reversal {
    *
    * @param writes grows as the oplog is read
    */
-  Reversal(BsonValue id, List<Write> writes, UndoScope scope) {
+  Reversal(BsonValue id, List<DocumentWrite> writes, UndoScope scope) {
     this.id = id;
     this.writes = writes;
     this.scope = scope;
@@ -41,17 +41,17 @@ final class Reversal {
   }
 
   /** The verdicts on the writes so far. */
-  List<Verdict> verdicts() {
+  List<DocumentVerdict> verdicts() {
     if (decidedOn != writes.size()) {
       decidedOn = writes.size();
-      verdicts = Verdict.of(writes, scope);
+      verdicts = DocumentVerdict.of(writes, scope);
     }
     return verdicts;
   }
 
   /** The next statement; empty if nothing more can be reverted. */
   Optional<Statement> next(CollectionInfo into) {
-    for (Verdict verdict : verdicts()) {
+    for (DocumentVerdict verdict : verdicts()) {
       List<FieldPath> paths =
           verdict.pending().stream().filter(it -> !failed.containsKey(it)).toList();
       if (!paths.isEmpty()) {
@@ -63,7 +63,7 @@ final class Reversal {
   }
 
   /** The writes that the oplog has shown since the last statement was made. */
-  List<Write> news() {
+  List<DocumentWrite> news() {
     return writes.subList(decidedOn, writes.size());
   }
 
@@ -95,7 +95,7 @@ final class Reversal {
    *
    * @param otherwise the cause for a path that was not attempted
    */
-  List<Verdict> result(Conflict.Cause otherwise) {
+  List<DocumentVerdict> result(Conflict.Cause otherwise) {
     return verdicts().stream()
         .map(it -> it.givenUp(path -> failed.getOrDefault(path, otherwise)))
         .toList();

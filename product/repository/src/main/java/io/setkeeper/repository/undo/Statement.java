@@ -41,7 +41,7 @@ record Statement(EventType type, RawBsonDocument item) {
    *
    * @param into the running collection
    */
-  static Statement of(Verdict verdict, List<FieldPath> paths, CollectionInfo into) {
+  static Statement of(DocumentVerdict verdict, List<FieldPath> paths, CollectionInfo into) {
     if (verdict.current().isEmpty()) {
       return of(EventType.INSERT, verdict.target().orElseThrow().asDocument());
     }
@@ -65,7 +65,7 @@ record Statement(EventType type, RawBsonDocument item) {
                 it -> written.stream().noneMatch(other -> !other.equals(it) && it.isWithin(other)))
             .toList();
     for (FieldPath path : outermost) {
-      if (FieldPath.differences(path.in(result), path.in(verdict.target())).isEmpty()) {
+      if (path.has(path.in(result), verdict.target())) {
         result = path.copy(verdict.target(), result);
       }
     }
@@ -96,7 +96,7 @@ record Statement(EventType type, RawBsonDocument item) {
     for (int length = 1; length < path.names().size(); length++) {
       FieldPath parent = path.prefix(length);
       if (!names(parent.in(result)).equals(names(parent.in(target)))
-          && FieldPath.differences(parent.in(result), parent.in(target)).isEmpty()) {
+          && parent.has(parent.in(result), target)) {
         return parent;
       }
     }
@@ -173,9 +173,12 @@ record Statement(EventType type, RawBsonDocument item) {
     if (depth == 0) {
       return operator("$type", value);
     }
-    BsonValue fields = map(operator("$objectToArray", value), new BsonString("$$this.v"));
+    // MongoDB 8.3 evaluates both branches of a condition on a constant, so neither may fail.
+    BsonValue object =
+        operator("$cond", array(hasType(value, "object"), value, new BsonDocument()));
+    BsonValue fields = map(operator("$objectToArray", object), new BsonString("$$this.v"));
     BsonValue elements = operator("$cond", array(hasType(value, "array"), value, new BsonArray()));
-    BsonValue children = operator("$cond", array(hasType(value, "object"), fields, elements));
+    BsonValue children = operator("$concatArrays", array(fields, elements));
     return array(types(value, 0), map(children, types(new BsonString("$$this"), depth - 1)));
   }
 

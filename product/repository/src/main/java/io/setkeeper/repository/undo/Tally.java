@@ -36,7 +36,7 @@ public final class Tally {
     this.collection = collection;
   }
 
-  void add(Verdict verdict) {
+  void add(DocumentVerdict verdict) {
     if (verdict.damaged().isEmpty()) {
       return;
     }

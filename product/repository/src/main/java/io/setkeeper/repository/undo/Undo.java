@@ -1,7 +1,9 @@
 package io.setkeeper.repository.undo;
 
+import com.mongodb.MongoException;
 import io.setkeeper.mongodb.connection.ErrorCodes;
 import io.setkeeper.repository.BackupFailure;
+import io.setkeeper.repository.FailureReason;
 import io.setkeeper.repository.collection.CollectionInfo;
 import io.setkeeper.repository.collection.CollectionName;
 import io.setkeeper.repository.collection.LiveDeployment;
@@ -10,6 +12,7 @@ import io.setkeeper.repository.log.OplogEvent.EventType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -35,7 +38,7 @@ import org.bson.RawBsonDocument;
  * The undo of an event in the running deployment. It reads the oplog up to the present, decides on
  * a batch of documents, writes, and repeats that until nothing is left.
  *
- * <p>Why no later write is lost: the {@link Verdict} knows every write up to the batch, also one
+ * <p>Why no later write is lost: the {@link DocumentVerdict} knows every write up to the batch, also one
  * that has restored the wrong value, and the {@link Statement} has a condition for those that
  * follow. If that fails, the oplog shows why, and the next verdict has only the other paths.
  *
@@ -44,7 +47,8 @@ import org.bson.RawBsonDocument;
  */
 public final class Undo implements AutoCloseable {
   private static final long PART_BYTES = 48L << 20;
-  private static final long MOST_BYTES = 20L << 30;
+
+  private static final Duration RETRY_DELAY = Duration.ofMillis(500);
   private static final int BATCH = 1_000;
   private static final int BATCH_BYTES = 4 << 20;
   private static final int LARGEST_STATEMENT = 16 << 20;
@@ -92,10 +96,7 @@ public final class Undo implements AutoCloseable {
    */
   public List<Tally> plan(List<LiveOplog> sources) throws IOException, InterruptedException {
     long bytes = Files.size(evidence.writes());
-    if (bytes > MOST_BYTES) {
-      throw BackupFailure.withRemedy(
-          "the event's documents and their writes exceed the limit of 20 GiB: Restore the collection under another name, with restore --collection and --as");
-    }
+
     for (CollectionName it : GridFs.collections(event)) {
       int parts = (int) (bytes / PART_BYTES) + 1;
       histories.put(it.collection(), new Histories(it, evidence.directory(), parts));
@@ -175,9 +176,9 @@ public final class Undo implements AutoCloseable {
         batch -> {
           revert(each, batch);
           for (Reversal document : batch) {
-            List<Verdict> result = document.result(Conflict.Cause.GRIDFS_FILE);
+            List<DocumentVerdict> result = document.result(Conflict.Cause.GRIDFS_FILE);
             count(each, document, result, tally);
-            for (Verdict verdict : result) {
+            for (DocumentVerdict verdict : result) {
               file.add(each.collection(), document.id(), verdict);
             }
             hasRejections |= document.isRejected();
@@ -189,6 +190,19 @@ public final class Undo implements AutoCloseable {
   }
 
   private void revert(Histories each, List<Reversal> batch) throws InterruptedException {
+    if (event.type() == EventType.DELETE
+        && histories.size() > 1
+        && !GridFs.hasChunks(each.collection().collection())) {
+      List<BsonDocument> files =
+          batch.stream()
+              .flatMap(it -> it.verdicts().stream())
+              .filter(it -> it.current().isEmpty())
+              .flatMap(it -> it.target().stream())
+              .map(BsonValue::asDocument)
+              .toList();
+      filesInConflict.addAll(
+          GridFs.incomplete(files, live, histories.lastEntry().getValue().collection()));
+    }
     CollectionInfo into = current(each);
     catchUp();
     while (true) {
@@ -197,16 +211,19 @@ public final class Undo implements AutoCloseable {
         return;
       }
       List<Reversal> documents = List.copyOf(round.keySet());
+      Optional<List<BsonDocument>> reply = send(into, List.copyOf(round.values()));
       Map<Reversal, Conflict.Cause> errors = new HashMap<>();
-      for (BsonDocument error : send(into, List.copyOf(round.values()))) {
+      for (BsonDocument error : reply.orElse(List.of())) {
         Conflict.Cause cause = CAUSES.getOrDefault(code(error), Conflict.Cause.REJECTED);
         errors.put(documents.get(error.getNumber("index").intValue()), cause);
       }
       catchUp();
       for (Reversal document : documents) {
         noteOwnWrites(document.news());
-        Optional.ofNullable(errors.get(document))
-            .ifPresentOrElse(document::rejected, document::accepted);
+        if (reply.isPresent()) {
+          Optional.ofNullable(errors.get(document))
+              .ifPresentOrElse(document::rejected, document::accepted);
+        }
       }
     }
   }
@@ -235,26 +252,43 @@ public final class Undo implements AutoCloseable {
     return round;
   }
 
-  private List<BsonDocument> send(CollectionInfo into, List<Statement> statements)
+  /**
+   * Returns the errors; empty if the outcome is unknown. The statements are not sent again, because
+   * the application may have changed what they have written.
+   */
+  private Optional<List<BsonDocument>> send(CollectionInfo into, List<Statement> statements)
       throws InterruptedException {
     String command = statements.getFirst().type().name().toLowerCase(Locale.ROOT);
     List<RawBsonDocument> items = statements.stream().map(Statement::item).toList();
-    List<BsonDocument> errors = live.retry(_ -> live.writeAll(command, into.name(), items, true));
+    List<BsonDocument> errors;
+    try {
+      errors = live.writeAll(command, into.name(), items, true);
+    } catch (MongoException e) {
+      if (!LiveDeployment.isTransient(e)) {
+        throw e;
+      }
+      progress.tell(() -> "Waiting for MongoDB: " + FailureReason.of(e));
+      Thread.sleep(RETRY_DELAY);
+      for (OplogFollower oplog : oplogs) {
+        oplog.awaitMajority();
+      }
+      return Optional.empty();
+    }
     for (BsonDocument error : errors) {
       if (code(error) == ErrorCodes.UNAUTHORIZED) {
         throw LiveDeployment.failure(error);
       }
     }
     live.awaitSecondaries();
-    return errors;
+    return Optional.of(errors);
   }
 
   private static int code(BsonDocument error) {
     return error.getNumber("code").intValue();
   }
 
-  private void noteOwnWrites(List<Write> news) {
-    for (Write write : news) {
+  private void noteOwnWrites(List<DocumentWrite> news) {
+    for (DocumentWrite write : news) {
       if (write.type() == inverseType() && write.sender().isPlain()) {
         written++;
         ownSpan.add(write.at());
@@ -281,8 +315,8 @@ public final class Undo implements AutoCloseable {
         new EventId(inverseType(), event.collection(), ownSpan.first(), Optional.of(burst)));
   }
 
-  private void count(Histories each, Reversal document, List<Verdict> verdicts, Tally tally) {
-    for (Verdict verdict : verdicts) {
+  private void count(Histories each, Reversal document, List<DocumentVerdict> verdicts, Tally tally) {
+    for (DocumentVerdict verdict : verdicts) {
       tally.add(verdict);
       if (!verdict.conflicts().isEmpty()) {
         fileOf(each, document).ifPresent(filesInConflict::add);
@@ -346,7 +380,7 @@ public final class Undo implements AutoCloseable {
         .toList();
   }
 
-  private Histories historiesOf(Write write) {
+  private Histories historiesOf(DocumentWrite write) {
     return Objects.requireNonNull(histories.get(write.collection()));
   }
 

@@ -20,7 +20,7 @@ public record UndoScope(List<String> fields, Optional<Instant> since, Optional<I
     fields = List.copyOf(fields);
   }
 
-  boolean includes(Write write) {
+  boolean includes(DocumentWrite write) {
     Instant second = OplogEvent.second(write.at());
     return write.isAccident()
         && since.filter(second::isBefore).isEmpty()

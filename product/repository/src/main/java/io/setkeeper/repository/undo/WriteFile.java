@@ -1,5 +1,6 @@
 package io.setkeeper.repository.undo;
 
+import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.log.OplogEvent.EventType;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -13,16 +14,18 @@ import java.nio.file.Path;
 import org.bson.BsonTimestamp;
 import org.bson.RawBsonDocument;
 
-/** A file of {@link Write}s, which may be more than fit into memory. */
+/** A file of {@link DocumentWrite}s, which may be more than fit into memory. */
 final class WriteFile implements AutoCloseable {
   private static final int BUFFER = 1 << 16;
+  private static final long MOST_BYTES = 20L << 30;
 
   private final Path path;
+  private long bytes;
   private final DataOutputStream out;
 
   /** A consumer that may wait for MongoDB. */
   interface Reader {
-    void accept(Write write) throws InterruptedException;
+    void accept(DocumentWrite write) throws InterruptedException;
   }
 
   /** Creates or empties the file. */
@@ -31,10 +34,21 @@ final class WriteFile implements AutoCloseable {
     this.out = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(path), BUFFER));
   }
 
-  void add(Write write) {
+  /**
+   * Appends a write.
+   *
+   * @throws BackupFailure if the file becomes too large
+   */
+  void add(DocumentWrite write) {
+    bytes += write.body().getByteBuffer().remaining();
+    if (bytes > MOST_BYTES) {
+      throw BackupFailure.withRemedy(
+          "the documents and the writes since the event exceed the limit of 20 GiB: Restore the collection under another name, with restore --collection and --as");
+    }
     try {
       out.writeByte(write.type().name().charAt(0));
       out.writeLong(write.at().getValue());
+      out.writeLong(write.millis());
       out.writeUTF(write.collection());
       out.writeUTF(write.uuid());
       out.writeUTF(write.sender().session());
@@ -51,9 +65,9 @@ final class WriteFile implements AutoCloseable {
   }
 
   private void add(RawBsonDocument document) throws IOException {
-    ByteBuffer bytes = document.getByteBuffer().asNIO();
-    out.writeInt(bytes.remaining());
-    out.write(bytes.array(), bytes.arrayOffset() + bytes.position(), bytes.remaining());
+    ByteBuffer raw = document.getByteBuffer().asNIO();
+    out.writeInt(raw.remaining());
+    out.write(raw.array(), raw.arrayOffset() + raw.position(), raw.remaining());
   }
 
   /** Reads the writes that were added so far. */
@@ -73,12 +87,14 @@ final class WriteFile implements AutoCloseable {
               default -> EventType.DELETE;
             };
         BsonTimestamp at = new BsonTimestamp(in.readLong());
+        long millis = in.readLong();
         String collection = in.readUTF();
         String uuid = in.readUTF();
-        Write.Sender sender = new Write.Sender(in.readUTF(), in.readLong(), in.readBoolean());
+        DocumentWrite.Sender sender = new DocumentWrite.Sender(in.readUTF(), in.readLong(), in.readBoolean());
         RawBsonDocument body = document(in);
         RawBsonDocument key = type == EventType.UPDATE ? document(in) : body;
-        to.accept(new Write(at, type, collection, uuid, sender, key, body, in.readBoolean()));
+        to.accept(
+            new DocumentWrite(at, millis, type, collection, uuid, sender, key, body, in.readBoolean()));
       }
     }
   }

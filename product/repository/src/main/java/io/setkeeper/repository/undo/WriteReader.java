@@ -29,11 +29,11 @@ final class WriteReader implements Consumer<RawBsonDocument> {
       Map.of("i", EventType.INSERT, "u", EventType.UPDATE, "d", EventType.DELETE);
 
   private final List<String> namespaces;
-  private final Consumer<Write> out;
+  private final Consumer<DocumentWrite> out;
   private final Map<String, List<BsonDocument>> uncommitted = new HashMap<>();
   private BsonTimestamp last = new BsonTimestamp();
 
-  WriteReader(List<CollectionName> collections, Consumer<Write> out) {
+  WriteReader(List<CollectionName> collections, Consumer<DocumentWrite> out) {
     this.namespaces = collections.stream().map(CollectionName::toString).toList();
     this.out = out;
   }
@@ -56,7 +56,7 @@ final class WriteReader implements Consumer<RawBsonDocument> {
       return;
     }
     boolean isCommand = text(entry, "op").equals("c");
-    Write.Sender sender = sender(entry, isCommand);
+    DocumentWrite.Sender sender = sender(entry, isCommand);
     if (isCommand && !sender.isPlain()) {
       BsonDocument command = entry.getDocument("o");
       operations.addAll(0, uncommitted.getOrDefault(sender.batch(), List.of()));
@@ -69,7 +69,8 @@ final class WriteReader implements Consumer<RawBsonDocument> {
         return;
       }
     }
-    operations.forEach(it -> out.accept(write(it, at, sender)));
+    long millis = entry.getDateTime("wall").getValue();
+    operations.forEach(it -> out.accept(write(it, at, millis, sender)));
   }
 
   private void addOperations(BsonDocument operation, List<BsonDocument> to) {
@@ -85,22 +86,24 @@ final class WriteReader implements Consumer<RawBsonDocument> {
     }
   }
 
-  private static Write.Sender sender(BsonDocument entry, boolean isGrouped) {
+  private static DocumentWrite.Sender sender(BsonDocument entry, boolean isGrouped) {
     if (!(entry.get("txnNumber") instanceof BsonNumber number)) {
-      return Write.Sender.NONE;
+      return DocumentWrite.Sender.NONE;
     }
     BsonDocument session = entry.getDocument("lsid");
     // The transactions that a router starts for a session have further fields.
     String name = hex(session.getBinary("id")) + session.hashCode();
-    return new Write.Sender(name, number.longValue(), isGrouped);
+    return new DocumentWrite.Sender(name, number.longValue(), isGrouped);
   }
 
-  private static Write write(BsonDocument operation, BsonTimestamp at, Write.Sender sender) {
+  private static DocumentWrite write(
+      BsonDocument operation, BsonTimestamp at, long millis, DocumentWrite.Sender sender) {
     EventType type = Objects.requireNonNull(TYPES.get(text(operation, "op")));
     String namespace = text(operation, "ns");
     RawBsonDocument body = (RawBsonDocument) operation.getDocument("o");
-    return new Write(
+    return new DocumentWrite(
         at,
+        millis,
         type,
         namespace.substring(namespace.indexOf('.') + 1),
         operation.get("ui") instanceof BsonBinary uuid ? hex(uuid) : "",

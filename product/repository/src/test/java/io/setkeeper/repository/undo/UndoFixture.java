@@ -10,6 +10,7 @@ import com.mongodb.client.model.Filters;
 import com.mongodb.client.model.Sorts;
 import com.mongodb.event.CommandListener;
 import com.mongodb.event.CommandStartedEvent;
+import com.mongodb.event.CommandSucceededEvent;
 import io.setkeeper.repository.collection.LiveDeployment;
 import io.setkeeper.repository.log.EventId;
 import io.setkeeper.repository.log.FoundEvents;
@@ -42,6 +43,9 @@ final class UndoFixture implements AutoCloseable {
   /** Runs directly before each of the undo's writes, which has decided by then. */
   Runnable beforeWrite = () -> {};
 
+  /** Runs when the reply to such a write has arrived. */
+  Runnable afterWrite = () -> {};
+
   private final MongoClient own;
   private final Path directory;
 
@@ -65,6 +69,13 @@ final class UndoFixture implements AutoCloseable {
               beforeWrite.run();
             }
           }
+
+          @Override
+          public void commandSucceeded(CommandSucceededEvent event) {
+            if (WRITES.contains(event.getCommandName())) {
+              afterWrite.run();
+            }
+          }
         };
     this.application = application;
     this.own =
@@ -72,6 +83,7 @@ final class UndoFixture implements AutoCloseable {
             MongoClientSettings.builder()
                 .applyConnectionString(new ConnectionString(uri))
                 .addCommandListener(listener)
+                .applicationName("undo")
                 .build());
     this.directory = directory;
     this.database = application.getDatabase("shop" + UUID.randomUUID().toString().substring(0, 8));

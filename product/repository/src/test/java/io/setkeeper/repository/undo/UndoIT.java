@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
 import org.bson.BsonDocument;
 import org.bson.BsonInt32;
 import org.bson.Document;
@@ -58,7 +59,13 @@ class UndoIT {
   record Server(Background process, MongoClient client, String uri) implements AutoCloseable {
     static Server start(Path directory) throws IOException {
       int port = ClosedPort.free();
-      Background process = BareMongod.start(directory, port, "--replSet=rs0", "--oplogSize=200");
+      Background process =
+          BareMongod.start(
+              directory,
+              port,
+              "--replSet=rs0",
+              "--oplogSize=200",
+              "--setParameter=enableTestCommands=1");
       String uri = "mongodb://127.0.0.1:%d/?serverSelectionTimeoutMS=120000&".formatted(port);
       try (MongoClient direct = MongoClients.create(uri + "directConnection=true")) {
         direct.getDatabase("admin").runCommand(Document.parse(BareMongod.initiation("rs0", port)));
@@ -204,6 +211,9 @@ class UndoIT {
           .isEqualTo(12);
       var _ = shop.undo(inverse);
       assertThat(shop.contents()).isEqualTo(wrong);
+      assertThat(shop.undo(event, state, () -> {}).causes())
+          .hasSize(12)
+          .containsOnly("changed-later");
     }
   }
 
@@ -211,7 +221,9 @@ class UndoIT {
   void theApplicationsWritesDuringTheEventStayOrAreDoubted() throws Exception {
     try (UndoFixture shop = shop()) {
       shop.insert("{_id: #, state: 'open'}");
-      shop.orders.insertOne(BsonDocument.parse("{_id: 50}"));
+      shop.orders.insertMany(
+          List.of(BsonDocument.parse("{_id: 50}"), BsonDocument.parse("{_id: 51}")));
+      shop.orders.updateMany(Filters.eq(51), Updates.set("state", "swept"));
       EventId event =
           shop.accident(
               EventType.UPDATE,
@@ -224,9 +236,8 @@ class UndoIT {
       shop.orders.updateMany(Filters.eq(50), Updates.set("state", "swept"));
 
       assertThat(shop.undo(event).doubts())
-          .singleElement()
-          .asString()
-          .contains("1 other write of the same kind");
+          .anyMatch(it -> it.startsWith("1 write of the same kind directly followed"))
+          .anyMatch(it -> it.contains("1 other write of the same kind"));
 
       assertThat(shop.orders.distinct("state", String.class))
           .containsExactlyInAnyOrder("open", "paid", "swept");
@@ -255,7 +266,8 @@ class UndoIT {
                 batch.accept(200);
               });
 
-      assertThat(shop.undo(event).doubts()).anyMatch(it -> it.startsWith("1 write of that time"));
+      assertThat(shop.undo(event).doubts())
+          .anyMatch(it -> it.startsWith("1 write of the same sessions"));
 
       assertThat(shop.orders.countDocuments(Filters.lt("_id", 400))).isEqualTo(400);
       assertThat(shop.orders.countDocuments(Filters.eq(400))).isZero();
@@ -304,6 +316,70 @@ class UndoIT {
           return bytes.toString(StandardCharsets.UTF_8);
         })
         .into(new ArrayList<>());
+  }
+
+  @Test
+  void aFileWhoseChunksAreGoneStaysDeleted() throws Exception {
+    try (UndoFixture shop = shop()) {
+      GridFSBucket bucket = GridFSBuckets.create(shop.database);
+      IntStream.range(0, 3)
+          .forEach(it ->
+              bucket.uploadFromStream(
+                  new BsonInt32(it), "f", new ByteArrayInputStream(new byte[] {'a'})));
+      EventId event =
+          shop.accident(
+              EventType.DELETE,
+              () -> shop.database.getCollection("fs.files").deleteMany(Filters.empty()));
+
+      Runnable cleanUp =
+          () -> shop.database.getCollection("fs.chunks").deleteMany(Filters.eq("files_id", 1));
+
+      assertThat(shop.undo(event, UndoScope.ALL, cleanUp).causes()).containsExactly("gridfs-file");
+      assertThat(contents(bucket)).containsExactly("a", "a");
+    }
+  }
+
+  @Test
+  void aSecondCommandAfterAPauseIsDoubted() throws Exception {
+    try (UndoFixture shop = shop()) {
+      shop.insert("{_id: #}");
+      EventId event =
+          shop.accident(
+              EventType.DELETE,
+              () -> {
+                shop.orders.deleteMany(Filters.lt("_id", 9));
+                Awaitility.await().pollDelay(Duration.ofSeconds(1)).until(() -> true);
+                shop.orders.deleteMany(Filters.empty());
+              });
+
+      assertThat(shop.undo(event).doubts())
+          .singleElement()
+          .asString()
+          .contains("paused after the first 9 of 12");
+    }
+  }
+
+  @Test
+  void aDeleteAfterABatchWithAnUnknownOutcomeStays() throws Exception {
+    try (UndoFixture shop = shop()) {
+      shop.insert("{_id: #}");
+      EventId event =
+          shop.accident(EventType.DELETE, () -> shop.orders.deleteMany(Filters.empty()));
+      shop.application
+          .getDatabase("admin")
+          .runCommand(
+              Document.parse(
+                  "{configureFailPoint: 'failCommand', mode: {times: 1}, data: {failCommands: ['insert'], appName: 'undo', writeConcernError: {code: 64, errmsg: 'timed out'}}}"));
+      shop.afterWrite =
+          () -> {
+            shop.orders.deleteOne(Filters.eq(3));
+            shop.afterWrite = () -> {};
+          };
+
+      assertThat(shop.undo(event).causes()).containsExactly("deleted-later");
+
+      assertThat(shop.orders.distinct("_id", Integer.class)).hasSize(11).doesNotContain(3);
+    }
   }
 
   @Test

@@ -83,17 +83,17 @@ class UndoMutantsIT {
             "one.size() != other.size() ||"),
         new Mutant(
             "a later write wins",
-            "Verdict",
+            "DocumentVerdict",
             "wanted = path.copy(next, wanted); } if (next",
             "wanted = pending.contains(path) ? path.copy(target, wanted) : path.copy(next, wanted); } if (next"),
         new Mutant(
             "the other paths are reverted",
-            "Verdict",
-            "return new Verdict(next, wanted,",
-            "return new Verdict(next, found.isEmpty() ? wanted : next,"),
+            "DocumentVerdict",
+            "return new DocumentVerdict(next, wanted,",
+            "return new DocumentVerdict(next, found.isEmpty() ? wanted : next,"),
         new Mutant(
             "an erased document has no values",
-            "Verdict",
+            "DocumentVerdict",
             "next.isEmpty() && current.isPresent()",
             "false"),
         new Mutant(
@@ -123,15 +123,21 @@ class UndoMutantsIT {
             "current(each);"),
         new Mutant(
             "a repeated undo finds its own writes",
-            "Verdict",
-            "!FieldPath.differences(path.in(target), path.in(next)).isEmpty()",
-            "true"),
+            "DocumentVerdict",
+            "path.has(path.in(target), next)",
+            "false"),
         new Mutant(
             "an undo can be undone",
             "Undo",
             "ownSpan.first(), Optional.of(burst)",
             "ownSpan.last(), Optional.of(burst)"),
-        new Mutant("a doubt is told", "Attribution", "if (similar > 0)", "if (false)"),
+        new Mutant("similar writes are told", "Doubts", "if (similar > 0)", "if (false)"),
+        new Mutant("a pause is told", "Doubts", "tick - previous > LONGEST_PAUSE", "false"),
+        new Mutant(
+            "a batch is not sent twice",
+            "Undo",
+            "errors = live.writeAll(command, into.name(), items, true)",
+            "errors = live.retry(_ -> live.writeAll(command, into.name(), items, true))"),
         new Mutant("a field narrows the event", "UndoScope", "fields.isEmpty() ||", "true ||"),
         new Mutant(
             "a time narrows the event",

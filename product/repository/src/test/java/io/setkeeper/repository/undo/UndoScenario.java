@@ -95,9 +95,11 @@ final class UndoScenario {
       var _ = shop.undo(event);
     }
 
-    Map<BsonValue, BsonDocument> real = new HashMap<>();
-    shop.orders.find().forEach(it -> real.put(it.get("_id"), it));
-    assertThat(real).as(event.toString()).isEqualTo(model);
+    for (BsonValue id : ids) {
+      assertThat(shop.orders.find(Filters.eq(id)).first())
+          .as(event.toString())
+          .isEqualTo(model.get(id));
+    }
   }
 
   private void accident() {

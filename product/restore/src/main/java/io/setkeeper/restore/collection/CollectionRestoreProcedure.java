@@ -13,6 +13,7 @@ import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.repository.collection.WorkerProtocol;
+import io.setkeeper.repository.undo.Evidence;
 import io.setkeeper.restore.common.RestoreAttempts;
 import io.setkeeper.restore.common.RestoreLogs;
 import io.setkeeper.restore.common.RestoreReason;
@@ -26,6 +27,7 @@ import io.setkeeper.restore.state.RestoreStore;
 import io.setkeeper.restore.state.ResumeReason;
 import io.setkeeper.status.history.OperationHistory;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -308,16 +310,35 @@ public final class CollectionRestoreProcedure implements Procedure<Optional<Coll
 
   /** Copies the evidence of an undo, once the steps are done. Returns why that has failed. */
   public synchronized Optional<String> download(Path to) throws IOException, InterruptedException {
-    DirectoryDownload files =
-        deployment.runtime().isLocal()
-            ? DirectoryDownload.local()
-            : DirectoryDownload.in(deployment.kube(), deployment.namespace());
-    Ref pod = new CollectionWorker(deployment.kube(), own.orElseThrow()).podRef();
-    return files.copy(pod.name(), RestoringContainer.NAME, evidence.orElseThrow(), to);
+    return files().copy(podName(), RestoringContainer.NAME, evidence.orElseThrow(), to);
+  }
+
+  private DirectoryDownload files() {
+    return deployment.runtime().isLocal()
+        ? DirectoryDownload.local()
+        : DirectoryDownload.in(deployment.kube(), deployment.namespace());
+  }
+
+  private String podName() {
+    return new CollectionWorker(deployment.kube(), own.orElseThrow()).podRef().name();
   }
 
   /** Removes the worker of an undo that no longer needs it. */
-  public synchronized void finish() {
+  public synchronized void finish() throws InterruptedException {
+    // The volume may outlive its PVC, and the file has documents that were erased since.
+    Path writes = Evidence.writesIn(Path.of(evidence.orElseThrow()));
+    var _ =
+        files()
+            .exec()
+            .run(
+                podName(),
+                RestoringContainer.NAME,
+                Duration.ofSeconds(30),
+                OutputStream.nullOutputStream(),
+                "rm",
+                "-f",
+                "--",
+                writes.toString());
     RestoreState state = own.orElseThrow();
     store.deleteObjects(state);
     store.finish(state);

@@ -138,7 +138,7 @@ public record RestoreState(
   /** The arguments that resume it, as text for a shell, without the options for the place. */
   public String resumeCommand() {
     List<String> words = new ArrayList<>(command);
-    words.add(Math.min(words.size(), mode == Mode.AT || isUndo() ? 2 : 1), source);
+    words.add(Math.min(words.size(), mode == Mode.AT || belongsToUndo() ? 2 : 1), source);
     return words.stream().map(ShellWord::of).collect(Collectors.joining(" "));
   }
 
@@ -152,7 +152,7 @@ public record RestoreState(
   }
 
   /** Whether it is the worker of an undo. */
-  public boolean isUndo() {
+  public boolean belongsToUndo() {
     return command.indexOf("undo") == 0;
   }
 

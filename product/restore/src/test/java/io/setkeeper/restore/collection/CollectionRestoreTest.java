@@ -43,6 +43,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
+import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.kubernetes.history.HistoryAnnotation;
 
 /** The CLI's side of a collection restore, for the set of {@code create} on a fake API server. */
 class CollectionRestoreTest {
@@ -128,11 +130,13 @@ class CollectionRestoreTest {
     assertThat(results.toString())
         .containsSubsequence("RESUMING", "Copying", "Done", "restored 2 documents");
     kube.delete(pod);
-    assertThat(api.stored()).isEqualTo(before);
-  }
+ Ref history = Ref.to(Kind.LEASE, pod.namespace(), "shop-setkeeper");
+ assertThat(HistoryAnnotation.read(Meta.annotation(kube.find(history).orElseThrow(), Annotations.HISTORY)).toString()).contains("Restore of collections ended", "restored 2 documents");
+ kube.delete(history);
+ assertThat(api.stored()).isEqualTo(before); }
 
-  @ParameterizedTest
-  @CsvSource({
+@ParameterizedTest
+@CsvSource({
     "'restored 2 documents, with options and indexes', true",
     "inserted 2 missing documents, false"
   })

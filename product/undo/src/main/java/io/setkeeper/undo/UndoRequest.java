@@ -1,4 +1,4 @@
-package io.setkeeper.restore.undo;
+package io.setkeeper.undo;
 
 import io.setkeeper.operations.storage.rescue.SaveDirectory;
 import io.setkeeper.remote.CommandException;

@@ -1,4 +1,4 @@
-package io.setkeeper.restore.undo;
+package io.setkeeper.undo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package io.setkeeper.restore.undo;
+package io.setkeeper.undo;
 
 import io.setkeeper.core.state.MarkText;
 import io.setkeeper.remote.CommandException;

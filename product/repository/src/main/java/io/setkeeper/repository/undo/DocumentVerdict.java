@@ -29,24 +29,27 @@ import org.bson.BsonValue;
  * @param current the real version; empty if the document does not exist
  * @param damaged the paths that the event has changed
  * @param accidents the number of the event's writes that have changed one
+ * @param restored the paths that have got their old value. If the wrong one returns, as when an
+ *     undo is taken back, they are conflicts.
  */
-record Verdict(
+record DocumentVerdict(
     Optional<BsonValue> current,
     Optional<BsonValue> target,
     List<FieldPath> damaged,
     int accidents,
-    List<Conflict> conflicts) {
-  private static final Verdict UNKNOWN =
-      new Verdict(Optional.empty(), Optional.empty(), List.of(), 0, List.of());
+    List<Conflict> conflicts,
+    List<Conflict> restored) {
+  private static final DocumentVerdict UNKNOWN =
+      new DocumentVerdict(Optional.empty(), Optional.empty(), List.of(), 0, List.of(), List.of());
 
   /**
    * Decides on the documents with one {@code _id}. Each shard can have one.
    *
    * @param writes their old versions and all later writes, in any order of the shards
    */
-  static List<Verdict> of(List<Write> writes, UndoScope scope) {
-    List<Verdict> documents = new ArrayList<>();
-    for (Write write : writes.stream().sorted(Comparator.comparing(Write::at)).toList()) {
+  static List<DocumentVerdict> of(List<DocumentWrite> writes, UndoScope scope) {
+    List<DocumentVerdict> documents = new ArrayList<>();
+    for (DocumentWrite write : writes.stream().sorted(Comparator.comparing(DocumentWrite::at)).toList()) {
       int index = indexOf(write, documents);
       if (index < 0) {
         documents.add(UNKNOWN.after(write, scope));
@@ -57,7 +60,7 @@ record Verdict(
     return documents;
   }
 
-  private static int indexOf(Write write, List<Verdict> documents) {
+  private static int indexOf(DocumentWrite write, List<DocumentVerdict> documents) {
     int absent = -1;
     for (int i = 0; i < documents.size(); i++) {
       Optional<BsonValue> current = documents.get(i).current;
@@ -72,7 +75,7 @@ record Verdict(
     return absent;
   }
 
-  private Verdict after(Write write, UndoScope scope) {
+  private DocumentVerdict after(DocumentWrite write, UndoScope scope) {
     Optional<BsonValue> next = write.applyTo(current);
     List<FieldPath> changed = FieldPath.differences(current, next);
     if (!scope.includes(write)) {
@@ -80,28 +83,38 @@ record Verdict(
     }
     if (current.isEmpty() && write.type() != EventType.INSERT) {
       Conflict unknown = Conflict.withoutValues(Conflict.Cause.NO_OLD_VERSION);
-      return new Verdict(next, next, List.of(FieldPath.ROOT), 1, List.of(unknown));
+      // MongoDB 5.0 also logs the delete of an orphaned copy.
+      return damaged.isEmpty()
+          ? new DocumentVerdict(next, next, List.of(FieldPath.ROOT), 1, List.of(unknown), List.of())
+          : this;
     }
     List<FieldPath> wrong = changed.stream().filter(scope::includes).toList();
-    Verdict rest = withLater(changed.stream().filter(it -> !scope.includes(it)).toList(), next);
-    return new Verdict(
+    DocumentVerdict rest = withLater(changed.stream().filter(it -> !scope.includes(it)).toList(), next);
+    return new DocumentVerdict(
         next,
         rest.target,
         Stream.concat(damaged.stream(), wrong.stream()).distinct().toList(),
         accidents + (wrong.isEmpty() ? 0 : 1),
-        rest.conflicts);
+        rest.conflicts,
+        rest.restored);
   }
 
-  private Verdict withLater(List<FieldPath> changed, Optional<BsonValue> next) {
+  private DocumentVerdict withLater(List<FieldPath> changed, Optional<BsonValue> next) {
     List<FieldPath> pending = changed.isEmpty() || damaged.isEmpty() ? List.of() : pending();
     List<Conflict> found = new ArrayList<>(conflicts);
+    List<Conflict> right = new ArrayList<>();
+    for (Conflict earlier : restored) {
+      boolean hasReturned =
+          changed.stream().anyMatch(earlier.path()::overlaps)
+              && earlier.path().has(earlier.wrong(), next);
+      (hasReturned ? found : right).add(earlier);
+    }
     Optional<BsonValue> wanted = target;
     for (FieldPath path : pending) {
       if (changed.stream().anyMatch(path::overlaps)) {
-        if (!FieldPath.differences(path.in(target), path.in(next)).isEmpty()) {
-          found.add(
-              new Conflict(path, Conflict.Cause.CHANGED_LATER, path.in(target), path.in(current)));
-        }
+        Conflict overwritten =
+            new Conflict(path, Conflict.Cause.CHANGED_LATER, path.in(target), path.in(current));
+        (path.has(path.in(target), next) ? right : found).add(overwritten);
         if (changed.stream().anyMatch(it -> it.isWithin(path))) {
           wanted = path.copy(next, wanted);
         }
@@ -111,9 +124,10 @@ record Verdict(
       wanted = path.copy(next, wanted);
     }
     if (next.isEmpty() && current.isPresent() && !found.isEmpty()) {
-      found = List.of(Conflict.withoutValues(Conflict.Cause.DELETED_LATER));
+      found.clear();
+      found.add(Conflict.withoutValues(Conflict.Cause.DELETED_LATER));
     }
-    return new Verdict(next, wanted, damaged, accidents, List.copyOf(found));
+    return new DocumentVerdict(next, wanted, damaged, accidents, found, right);
   }
 
   /** The paths that are left to revert. */
@@ -122,10 +136,10 @@ record Verdict(
   }
 
   /** This verdict with the pending paths given up. */
-  Verdict givenUp(Function<FieldPath, Conflict.Cause> cause) {
+  DocumentVerdict givenUp(Function<FieldPath, Conflict.Cause> cause) {
     List<Conflict> all = new ArrayList<>(conflicts);
     pending()
         .forEach(it -> all.add(new Conflict(it, cause.apply(it), it.in(target), it.in(current))));
-    return new Verdict(current, current, damaged, accidents, all);
+    return new DocumentVerdict(current, current, damaged, accidents, all, restored);
   }
 }

@@ -1,5 +1,5 @@
 /** {@code setkeeper undo}: the connections, the worker and the messages around the undo itself. */
 @NullMarked
-package io.setkeeper.restore.undo;
+package io.setkeeper.undo;
 
 import org.jspecify.annotations.NullMarked;

@@ -14,13 +14,15 @@ import org.bson.codecs.BsonDocumentCodec;
  * A committed write to one document.
  *
  * @param at the timestamp of the oplog entry that committed it
+ * @param millis the primary's clock then
  * @param uuid that of the collection
  * @param key the {@code _id} and the shard key before the write; for an insert, the document
  * @param body the field {@code o} of its entry
  * @param isAccident whether it belongs to the event
  */
-record Write(
+record DocumentWrite(
     BsonTimestamp at,
+    long millis,
     EventType type,
     String collection,
     String uuid,
@@ -50,9 +52,10 @@ record Write(
   }
 
   /** A document from before the event, as its insert at the beginning of time. */
-  static Write ofOld(String collection, RawBsonDocument document) {
-    return new Write(
+  static DocumentWrite ofOld(String collection, RawBsonDocument document) {
+    return new DocumentWrite(
         new BsonTimestamp(),
+        0,
         EventType.INSERT,
         collection,
         "",
@@ -70,8 +73,8 @@ record Write(
     return Objects.requireNonNull(key.get("_id"));
   }
 
-  Write asAccident(boolean belongs) {
-    return new Write(at, type, collection, uuid, sender, key, body, belongs);
+  DocumentWrite asAccident(boolean belongs) {
+    return new DocumentWrite(at, millis, type, collection, uuid, sender, key, body, belongs);
   }
 
   /** The document after this write. An inserted one keeps its bytes. */

@@ -5,7 +5,7 @@ import org.bson.BsonTimestamp;
 import org.bson.RawBsonDocument;
 
 /** The majority-committed oplog of one replica set. */
-public interface OplogSource {
+public interface CommittedOplog {
   /** The name of a shard's replica set; empty outside a sharded cluster. */
   String name();
 

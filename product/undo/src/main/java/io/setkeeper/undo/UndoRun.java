@@ -1,4 +1,4 @@
-package io.setkeeper.restore.undo;
+package io.setkeeper.undo;
 
 import io.setkeeper.core.plan.OperationKind;
 import io.setkeeper.core.state.Plural;
@@ -122,7 +122,7 @@ public final class UndoRun {
       List<Tally> plan = undo.plan(oplogs);
       show(plan, undo.doubts(plan));
       if (request.isDryRun()) {
-        removeWorker();
+        workerAdvice().lines().skip(1).map(String::strip).forEach(this::println);
         return false;
       }
       confirm(plan.stream().mapToLong(Tally::pending).sum());
@@ -204,8 +204,7 @@ public final class UndoRun {
     plan.forEach(it -> it.table(event.type()).forEach(this::println));
     if (!doubts.isEmpty()) {
       ReportText text = new ReportText(clock.instant(), clock.getZone());
-      println(
-          "Warning: the oplog does not show whether all of these writes belong to the accident.");
+      println("Warning: the oplog does not show exactly which writes belong to the accident.");
       doubts.forEach(it -> println("  " + it + "."));
       println(
           "  The event lasted from %s to %s. To narrow it, use %s--since or --until."
@@ -243,7 +242,7 @@ public final class UndoRun {
         .map(it ->
             "setkeeper undo %s %s%s"
                 .formatted(ShellWord.of(it.toString()), deployment.ref(), options()))
-        .ifPresent(it -> println("To take this undo back: " + it));
+        .ifPresent(it -> println("To take the writes of this run back:  " + it));
     removeWorker();
     return hasConflicts;
   }
@@ -258,7 +257,7 @@ public final class UndoRun {
     return file;
   }
 
-  private void removeWorker() {
+  private void removeWorker() throws InterruptedException {
     if (worker.isPresent()) {
       worker.get().finish();
       worker = Optional.empty();

@@ -1,4 +1,4 @@
-package io.setkeeper.restore.undo;
+package io.setkeeper.undo;
 
 import com.mongodb.ConnectionString;
 import com.mongodb.MongoException;
