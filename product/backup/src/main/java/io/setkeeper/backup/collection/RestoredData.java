@@ -5,6 +5,7 @@ import io.setkeeper.backup.mongod.CloneMongod;
 import io.setkeeper.backup.mongod.DeferredIndexes;
 import io.setkeeper.backup.mongod.ReplayMode;
 import io.setkeeper.backup.mongod.Supervision;
+import io.setkeeper.backup.mongod.WholeRestoreNeeded;
 import io.setkeeper.backup.oplog.RestoreScope;
 import io.setkeeper.backup.restore.RestoreJob;
 import io.setkeeper.core.state.HostPort;
@@ -43,6 +44,9 @@ record RestoredData(
   private static final String SELECTION = "selection";
   private static final String RESTORED = "restored";
 
+  /** The record that each part must be restored with all its collections. */
+  private static final String WHOLE = "whole";
+
   /**
    * One replica set.
    *
@@ -62,14 +66,30 @@ record RestoredData(
         .flatMap(it -> confirmation(it).stream())
         .anyMatch(it -> !covers(it, selection))) {
       // The parts of a cluster may have run together, so none can be kept.
-      for (Part part : parts) {
-        checkpoint.delete(part.of());
-        if (Files.exists(part.files())) {
-          List.of(RESTORED, part.of()).forEach(new Checkpoint(part.files())::delete);
-        }
-      }
-      FileTree.delete(directory);
+      discard(parts);
     }
+    try {
+      restore(parts, Optional.of(selection).filter(_ -> checkpoint.read(WHOLE).isEmpty()), work);
+    } catch (WholeRestoreNeeded e) {
+      out.accept("Starting again with all collections, because " + e.getMessage());
+      discard(parts);
+      checkpoint.write(WHOLE, new BsonDocument());
+      restore(parts, Optional.empty(), work);
+    }
+  }
+
+  private void discard(List<Part> parts) throws IOException {
+    for (Part part : parts) {
+      checkpoint.delete(part.of());
+      if (Files.exists(part.files())) {
+        List.of(RESTORED, part.of()).forEach(new Checkpoint(part.files())::delete);
+      }
+    }
+    FileTree.delete(directory);
+  }
+
+  private void restore(List<Part> parts, Optional<CollectionSelection> selection, Path work)
+      throws IOException, InterruptedException {
     for (Part part : parts) {
       if (confirmation(part).isPresent()) {
         continue;
@@ -96,13 +116,11 @@ record RestoredData(
         Files.createDirectories(stale);
       }
       new RestoreJob(new BackupSettings(variables), work, out)
-          .restoreAs(part.host(), mode, new RestoreScope(Optional.of(selection), !isSharded()));
+          .restoreAs(part.host(), mode, new RestoreScope(selection, !isSharded()));
       String set = isSharded() ? part.set() : setName(part.files());
-      new Checkpoint(part.files())
-          .write(
-              RESTORED,
-              new BsonDocument("set", new BsonString(set))
-                  .append(SELECTION, new BsonString(selection.toJson())));
+      BsonDocument confirmation = new BsonDocument("set", new BsonString(set));
+      selection.ifPresent(it -> confirmation.put(SELECTION, new BsonString(it.toJson())));
+      new Checkpoint(part.files()).write(RESTORED, confirmation);
     }
   }
 

@@ -88,6 +88,7 @@ public record MemberRecovery(
         checkKind(primary);
         // In a sharded cluster, another shard may have committed a prepared transaction.
         cluster.ifPresentOrElse(it -> it.apply(primary), () -> PreparedTransactions.abort(primary));
+        cluster.ifPresent(_ -> restoration.checkRenames(primary));
         if (set.use() == RestoredSet.Use.SERVICE) {
           new WriteConcernCheck(replay.original(), config, set.hosts().size())
               .run(primary, this::tell);

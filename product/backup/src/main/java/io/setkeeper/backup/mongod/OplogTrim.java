@@ -163,7 +163,7 @@ final class OplogTrim {
     return first;
   }
 
-  private static boolean isPartial(RawBsonDocument entry) {
+  static boolean isPartial(RawBsonDocument entry) {
     return entry.getString("op").getValue().equals("c")
         && entry.getDocument("o").containsKey(PARTIAL);
   }

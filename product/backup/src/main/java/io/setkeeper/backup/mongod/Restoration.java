@@ -1,6 +1,7 @@
 package io.setkeeper.backup.mongod;
 
 import com.mongodb.MongoException;
+import com.mongodb.client.model.Filters;
 import io.setkeeper.backup.mongod.ServerLauncher.Access;
 import io.setkeeper.backup.oplog.Entries;
 import io.setkeeper.backup.oplog.LaterEntries;
@@ -13,8 +14,10 @@ import io.setkeeper.mongodb.BackupLock;
 import io.setkeeper.mongodb.vitals.RollbackProbe;
 import io.setkeeper.repository.BackupFailure;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.bson.BsonBoolean;
 import org.bson.BsonDocument;
@@ -31,6 +34,7 @@ import org.bson.RawBsonDocument;
  * @param program the mongod
  * @param files the directory with the copied files, which are changed
  * @param options those of the member that gets the files. The files supply unknown ones.
+ * @param omission present if only a part of the base backup was fetched
  */
 public record Restoration(
     Path program,
@@ -38,8 +42,20 @@ public record Restoration(
     Supervision supervision,
     ReplayMode mode,
     RestoreScope scope,
-    FileOptions options) {
+    FileOptions options,
+    Optional<Omission> omission) {
   private static final String CONFIGS = "system.replset";
+
+  /** The recovery of a whole base backup. */
+  public Restoration(
+      Path program,
+      Path files,
+      Supervision supervision,
+      ReplayMode mode,
+      RestoreScope scope,
+      FileOptions options) {
+    this(program, files, supervision, mode, scope, options, Optional.empty());
+  }
 
   /** The recovery of a restore test, whose progress goes to the log. */
   public Restoration(Path program, Path files, ReplayMode mode) {
@@ -89,9 +105,11 @@ public record Restoration(
       throws InterruptedException {
     Restoration informed;
     try (CloneMongod alone = open()) {
+      omission.ifPresent(it -> it.apply(alone));
       TableSettings.Sample sample = sample(alone);
       informed =
-          new Restoration(program, files, supervision, mode, scope, options.or(sample.options()));
+          new Restoration(
+              program, files, supervision, mode, scope, options.or(sample.options()), omission);
       if (!sample.hasOtherOplog()) {
         return informed.addEntries(alone, copied, later, port, setUp);
       }
@@ -135,18 +153,22 @@ public record Restoration(
       }
       BsonDocument config = setUp.apply(alone, old);
       LocalOplog oplog = new LocalOplog(alone);
-      oplog.open(copied);
-      long unapplied = oplog.countAfterCheckpoint();
+      oplog.open(
+          omission
+              .filter(Omission::hasEmptyOplog)
+              .map(it -> Entries.position(it.start()))
+              .orElse(copied));
+      long unapplied = omission.isPresent() ? 0 : oplog.countAfterCheckpoint();
       AtomicLong added = new AtomicLong();
       OpTime last =
-          scope
-              .filter(withProgress(later), new DeferredIndexes(alone.client())::add)
-              .read(
-                  copied,
-                  entry -> {
-                    oplog.add(entry);
-                    added.incrementAndGet();
-                  });
+          add(
+              alone,
+              copied,
+              later,
+              entry -> {
+                oplog.add(entry);
+                added.incrementAndGet();
+              });
       oplog.flush();
       new BackupLock(alone::run).deleteMark();
       // They are those of the original's member.
@@ -162,17 +184,34 @@ public record Restoration(
     }
   }
 
-  private LaterEntries withProgress(LaterEntries later) {
-    return (after, to) -> {
-      AtomicLong count = new AtomicLong();
-      return later.read(after, to.andThen(entry -> tellFetched(entry, count.incrementAndGet())));
-    };
+  /** Adds the entries that the scope needs, and returns the last one. */
+  private OpTime add(
+      CloneMongod alone, OpTime copied, LaterEntries later, Consumer<RawBsonDocument> to)
+      throws InterruptedException {
+    DeferredIndexes deferred = new DeferredIndexes(alone.client());
+    return omission.isPresent()
+        ? omission.get().oplog().read(copied, deferred::add, to)
+        : scope.filter(supervision.counting(later), deferred::add).read(copied, to);
   }
 
-  private void tellFetched(RawBsonDocument entry, long number) {
-    supervision.tellSometimes(() ->
-        "Fetched %d entries of the oplog, up to %s"
-            .formatted(number, Entries.position(entry).words()));
+  /**
+   * Checks that the restored cluster will not give an included name to a collection whose data was
+   * left out. Only the database's primary shard knows of a rename that other shards have yet to do.
+   *
+   * @throws WholeRestoreNeeded if it may
+   */
+  void checkRenames(CloneMongod shard) {
+    if (scope.selection().isEmpty()) {
+      return;
+    }
+    for (BsonDocument rename :
+        shard
+            .collection("config", "system.sharding_ddl_coordinators")
+            .find(Filters.regex("_id.operationType", "^renameCollection"))) {
+      if (!(rename.get("to") instanceof BsonString to) || scope.includes(to.getValue())) {
+        throw new WholeRestoreNeeded("a collection was being renamed at the target time");
+      }
+    }
   }
 
   /**

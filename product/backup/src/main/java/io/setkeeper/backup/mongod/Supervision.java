@@ -1,8 +1,12 @@
 package io.setkeeper.backup.mongod;
 
+import io.setkeeper.backup.oplog.Entries;
+import io.setkeeper.backup.oplog.LaterEntries;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.bson.RawBsonDocument;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,6 +50,20 @@ public final class Supervision {
   /** Passes a line on. */
   void tell(String line) {
     progress.accept(line);
+  }
+
+  /** The same entries. Their reader's progress is passed on. */
+  public LaterEntries counting(LaterEntries later) {
+    return (after, to) -> {
+      AtomicLong count = new AtomicLong();
+      return later.read(after, to.andThen(entry -> tellFetched(entry, count.incrementAndGet())));
+    };
+  }
+
+  private void tellFetched(RawBsonDocument entry, long number) {
+    tellSometimes(() ->
+        "Fetched %d entries of the oplog, up to %s"
+            .formatted(number, Entries.position(entry).words()));
   }
 
   /** Passes a line on if the last one is some time ago. */

@@ -14,6 +14,8 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.bson.RawBsonDocument;
@@ -48,6 +50,15 @@ public record ArchivedOplog(List<Path> directories, Limit limit) implements Late
       reader.read(directory);
     }
     return reader.finish();
+  }
+
+  /** The last entry in a directory that a limit includes. */
+  public static Optional<RawBsonDocument> lastIn(Path directory, Limit limit) {
+    AtomicReference<Optional<RawBsonDocument>> last = new AtomicReference<>(Optional.empty());
+    Reader reader = new Reader(OpTime.NONE, limit, it -> last.set(Optional.of(it)));
+    reader.connected = true;
+    reader.read(directory);
+    return last.get();
   }
 
   /** The reader of segments whose files may come in several directories. */

@@ -1,11 +1,13 @@
 package io.setkeeper.backup.oplog;
 
 import io.setkeeper.core.state.OpTime;
+import io.setkeeper.repository.BackupFailure;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -13,9 +15,11 @@ import org.bson.BsonBinaryReader;
 import org.bson.BsonBinaryWriter;
 import org.bson.BsonDocument;
 import org.bson.BsonInt32;
+import org.bson.BsonNull;
 import org.bson.BsonType;
 import org.bson.BsonValue;
 import org.bson.RawBsonDocument;
+import org.bson.codecs.BsonDocumentCodec;
 import org.bson.codecs.BsonValueCodec;
 import org.bson.codecs.DecoderContext;
 import org.bson.codecs.EncoderContext;
@@ -42,7 +46,7 @@ import org.bson.io.ByteBufferBsonInput;
  * <p>An index build that began before the base backup must end as it did originally, so its
  * collection keeps its history, too. Unknown operations are kept.
  */
-final class FilteredOplog implements LaterEntries {
+public final class FilteredOplog {
   private static final String APPLY_OPS = "applyOps";
   private static final String BUILD = "indexBuildUUID";
   private static final Set<String> COLLECTION_CHANGES =
@@ -60,31 +64,69 @@ final class FilteredOplog implements LaterEntries {
 
   private static final BsonValueCodec VALUES = new BsonValueCodec();
 
+  private final OpTime after;
   private final LaterEntries archive;
   private final RestoreScope scope;
-  private final BiConsumer<BsonValue, BsonDocument> deferredIndexes;
   private final DeferredBuilds deferred = new DeferredBuilds();
   private final Set<BsonValue> keptUuids = new HashSet<>();
   private final Set<BsonValue> openBuilds = new HashSet<>();
 
-  FilteredOplog(
-      LaterEntries archive,
-      RestoreScope scope,
-      BiConsumer<BsonValue, BsonDocument> deferredIndexes) {
-    this.deferredIndexes = deferredIndexes;
+  private FilteredOplog(OpTime after, LaterEntries archive, RestoreScope scope) {
+    this.after = after;
     this.archive = archive;
     this.scope = scope;
   }
 
-  @Override
-  public OpTime read(OpTime after, Consumer<RawBsonDocument> to) throws InterruptedException {
-    var _ = archive.read(after, this::survey);
+  /** Makes the first pass over the entries after a position. */
+  public static FilteredOplog after(OpTime after, LaterEntries archive, RestoreScope scope)
+      throws InterruptedException {
+    FilteredOplog oplog = new FilteredOplog(after, archive, scope);
+    var _ = archive.read(after, oplog::survey);
+    return oplog;
+  }
+
+  /** Whether the changes to a collection with this name and UUID are kept. */
+  public boolean needs(String namespace, BsonValue uuid) {
+    return scope.includes(namespace) || keptUuids.contains(uuid);
+  }
+
+  /**
+   * Makes the second pass, and returns the last entry that it has passed on, or else the position.
+   *
+   * @param copied the base backup's last entry. Up to it, a dropped entry becomes a no-op, which
+   *     overwrites the original in the files.
+   * @param deferredIndexes see {@link RestoreScope#filter}
+   * @throws BackupFailure if the archive lacks that entry
+   */
+  public OpTime read(
+      OpTime copied,
+      BiConsumer<BsonValue, BsonDocument> deferredIndexes,
+      Consumer<RawBsonDocument> to)
+      throws InterruptedException {
     deferred.forEachIndex(deferredIndexes);
     AtomicReference<Optional<RawBsonDocument>> last = new AtomicReference<>(Optional.empty());
+    AtomicBoolean isAfterCopy = new AtomicBoolean(after.equals(copied));
     var _ =
         archive.read(
-            after, entry -> filter(entry).ifPresent(to.andThen(it -> last.set(Optional.of(it)))));
+            after,
+            entry -> {
+              Optional<RawBsonDocument> kept = filter(entry);
+              if (!isAfterCopy.get()) {
+                kept = kept.or(() -> Optional.of(noop(entry)));
+                isAfterCopy.set(Entries.position(entry).equals(copied));
+              }
+              kept.ifPresent(to.andThen(it -> last.set(Optional.of(it))));
+            });
+    if (!isAfterCopy.get()) {
+      throw new BackupFailure("the archived oplog lacks the entry of " + copied.words());
+    }
     return last.get().map(Entries::position).orElse(after);
+  }
+
+  private static RawBsonDocument noop(RawBsonDocument instead) {
+    BsonDocument noop = BsonDocument.parse("{op: 'n', ns: '', o: {msg: 'omitted'}}");
+    List.of("ts", "t", "v", "wall").forEach(it -> noop.put(it, instead.get(it)));
+    return new RawBsonDocument(noop, new BsonDocumentCodec());
   }
 
   private void survey(BsonDocument operation) {
@@ -95,7 +137,7 @@ final class FilteredOplog implements LaterEntries {
     switch (command.getFirstKey()) {
       case APPLY_OPS -> command.getArray(APPLY_OPS).forEach(it -> survey(it.asDocument()));
       case "renameCollection" -> {
-        if (includes(text(command, "to"))) {
+        if (scope.includes(text(command, "to"))) {
           keptUuids.add(operation.getBinary("ui"));
         }
       }
@@ -141,13 +183,7 @@ final class FilteredOplog implements LaterEntries {
   }
 
   private Optional<RawBsonDocument> keepIfNeeded(RawBsonDocument operation, String namespace) {
-    return Optional.of(operation)
-        .filter(it -> includes(namespace) || keptUuids.contains(it.get("ui")));
-  }
-
-  private boolean includes(String namespace) {
-    int dot = namespace.indexOf('.');
-    return dot < 0 || scope.includes(namespace.substring(0, dot), namespace.substring(dot + 1));
+    return Optional.of(operation).filter(it -> needs(namespace, it.get("ui", BsonNull.VALUE)));
   }
 
   /** Whether its transaction has other entries. */

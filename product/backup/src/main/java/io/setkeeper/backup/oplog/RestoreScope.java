@@ -30,6 +30,12 @@ public record RestoreScope(Optional<CollectionSelection> selection, boolean defe
             && selection.get().selects(collection));
   }
 
+  /** The same for a full name. A namespace without a collection is always included. */
+  public boolean includes(String namespace) {
+    int dot = namespace.indexOf('.');
+    return dot < 0 || includes(namespace.substring(0, dot), namespace.substring(dot + 1));
+  }
+
   static boolean isInternal(String database, String collection) {
     return !Databases.isOfUser(database) || collection.startsWith("system.");
   }
@@ -42,6 +48,8 @@ public record RestoreScope(Optional<CollectionSelection> selection, boolean defe
    */
   public LaterEntries filter(
       LaterEntries archive, BiConsumer<BsonValue, BsonDocument> deferredIndexes) {
-    return selection.isEmpty() ? archive : new FilteredOplog(archive, this, deferredIndexes);
+    return selection.isEmpty()
+        ? archive
+        : (after, to) -> FilteredOplog.after(after, archive, this).read(after, deferredIndexes, to);
   }
 }

@@ -7,7 +7,9 @@ import io.setkeeper.backup.oplog.SegmentParts;
 import io.setkeeper.backup.task.AbortedException;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.repository.BackupFailure;
+import io.setkeeper.repository.history.Backups;
 import io.setkeeper.repository.history.BaseBackup;
+import io.setkeeper.repository.history.Limit;
 import io.setkeeper.repository.history.OplogSegment;
 import io.setkeeper.repository.history.RecoveryPlan;
 import io.setkeeper.repository.restic.Contents;
@@ -17,14 +19,15 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
+import org.bson.BsonTimestamp;
 import org.bson.RawBsonDocument;
 
 /**
@@ -42,18 +45,25 @@ public final class FetchedBackup implements LaterEntries {
     T of(OplogSegment segment) throws InterruptedException;
   }
 
+  /**
+   * A segment.
+   *
+   * @param all its files
+   * @param files those that are needed
+   */
   private record Parts(
-      OplogSegment segment, List<List<Contents.Item>> files, boolean continuesAfterLimit) {}
+      OplogSegment segment, List<Contents.Item> all, List<List<Contents.Item>> files) {}
 
   private final Repository repository;
   private final RecoveryPlan plan;
   private final Path directory;
   private final List<Parts> oplog = new ArrayList<>();
 
-  /** The parts that were fetched beside the base backup, and have not been read. */
-  private final IdentityHashMap<List<Contents.Item>, Path> prefetched = new IdentityHashMap<>();
+  /** The parts that are in the directory. */
+  private final Map<List<Contents.Item>, Path> prefetched = new HashMap<>();
 
-  private OptionalLong copyBytes = OptionalLong.empty();
+  private List<Contents.Item> copyFiles = List.of();
+  private boolean keepsOplog;
 
   /**
    * Asks the repository for the files of the oplog.
@@ -80,12 +90,15 @@ public final class FetchedBackup implements LaterEntries {
 
   /** The size of the base backup's files. */
   public long copyBytes() throws InterruptedException {
+    return SegmentParts.bytes(copyFiles());
+  }
+
+  List<Contents.Item> copyFiles() throws InterruptedException {
     try {
-      if (copyBytes.isEmpty()) {
-        copyBytes =
-            OptionalLong.of(SegmentParts.bytes(repository.contents().files(plan.copy().id())));
+      if (copyFiles.isEmpty()) {
+        copyFiles = repository.contents().files(plan.copy().id());
       }
-      return copyBytes.getAsLong();
+      return copyFiles;
     } catch (BackupFailure e) {
       throw failure(plan.copy(), e);
     }
@@ -107,8 +120,16 @@ public final class FetchedBackup implements LaterEntries {
 
   /** Fetches the base backup. */
   public void fetchCopy(Path files) throws InterruptedException {
+    fetchCopy(files, List.of());
+  }
+
+  private void fetchCopy(Path files, List<Contents.Item> without) throws InterruptedException {
     try {
-      repository.restore(plan.copy().id(), files);
+      if (without.isEmpty()) {
+        repository.restore(plan.copy().id(), files);
+      } else {
+        repository.contents().restoreWithout(plan.copy().id(), without, files);
+      }
       // It has documents of the member that was backed up, which its set has never committed.
       FileTree.delete(files.resolve("rollback"));
     } catch (IOException e) {
@@ -118,16 +139,67 @@ public final class FetchedBackup implements LaterEntries {
     }
   }
 
+  /** Adds tables that were left out of the base backup's files. */
+  void fetchTables(Path files, List<Contents.Item> tables) throws InterruptedException {
+    if (tables.isEmpty()) {
+      return;
+    }
+    try {
+      repository.contents().restore(plan.copy().id(), tables, files);
+      checkComplete(tables, files);
+    } catch (BackupFailure e) {
+      throw failure(plan.copy(), e);
+    }
+  }
+
+  /** Leaves each part in the directory until another one needs the room, for the next read. */
+  void keepOplog() {
+    keepsOplog = true;
+  }
+
+  /**
+   * Makes the oplog readable from a time at or before the base backup's last entry.
+   *
+   * @param backups those of the base backup's replica set
+   * @return the last entry up to that time; empty if the archive begins later
+   */
+  Optional<RawBsonDocument> rewindTo(BsonTimestamp time, Backups backups)
+      throws InterruptedException {
+    OpTime start =
+        new OpTime(
+            0, Integer.toUnsignedLong(time.getTime()), Integer.toUnsignedLong(time.getInc()));
+    Limit limit = Limit.at(start);
+    OpTime first = oplog.isEmpty() ? plan.copy().at() : oplog.getFirst().segment().from();
+    if (oplog.isEmpty() || !limit.includes(first)) {
+      Optional<OplogSegment> earlier =
+          backups.segments().stream()
+              .filter(it -> limit.includes(it.from()) && it.to().compareTo(first) >= 0)
+              .findFirst();
+      if (earlier.isEmpty()) {
+        return Optional.empty();
+      }
+      oplog.addFirst(withCurrent(earlier.get(), it -> parts(it, start)));
+    }
+    for (int i = 0; i < oplog.size(); i++) {
+      OpTime after = i == 0 ? start : oplog.get(i - 1).segment().to();
+      oplog.set(i, parts(oplog.get(i).segment(), oplog.get(i).all(), after));
+    }
+    Parts parts = oplog.getFirst();
+    return ArchivedOplog.lastIn(fetched(parts.segment(), parts.files().getFirst()), limit);
+  }
+
   /**
    * Fetches the base backup, and meanwhile the first parts of the oplog.
    *
-   * @param spare the bytes that they may take
+   * @param without the files to leave out
+   * @param spare the bytes that the parts may take
    */
-  void fetchCopyAndFirstOplog(Path files, long spare) throws InterruptedException {
+  void fetchCopyAndFirstOplog(Path files, List<Contents.Item> without, long spare)
+      throws InterruptedException {
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       threads.execute(() -> prefetch(spare));
       try {
-        fetchCopy(files);
+        fetchCopy(files, without);
       } catch (InterruptedException | RuntimeException e) {
         threads.shutdownNow();
         throw e;
@@ -152,6 +224,17 @@ public final class FetchedBackup implements LaterEntries {
     } catch (BackupFailure | InterruptedException _) {
       // read() fetches the rest, and handles a failure that lasts.
     }
+  }
+
+  /** The directory with a part, which is fetched unless it is there. */
+  private Path fetched(OplogSegment segment, List<Contents.Item> part) throws InterruptedException {
+    Path ready = prefetched.get(part);
+    if (ready == null) {
+      prefetched.clear(); // the fetch empties the whole directory
+      ready = fetch(segment, part, directory);
+      prefetched.put(part, ready);
+    }
+    return ready;
   }
 
   private Path fetch(OplogSegment segment, List<Contents.Item> part, Path to)
@@ -187,31 +270,31 @@ public final class FetchedBackup implements LaterEntries {
   private OpTime read(Parts parts, ArchivedOplog.Reader reader) throws InterruptedException {
     reader.beginSegment();
     for (List<Contents.Item> part : parts.files()) {
-      Path ready = prefetched.remove(part);
+      boolean isKept = false;
       try {
-        if (ready == null) {
-          prefetched.clear(); // the fetch empties the whole directory
-          ready = fetch(parts.segment(), part, directory);
-        }
-        reader.read(ready);
+        reader.read(fetched(parts.segment(), part));
+        isKept = keepsOplog;
       } finally {
+        if (!isKept) {
+          prefetched.remove(part);
+        }
         if (prefetched.isEmpty()) {
           var _ = DataFiles.empty(directory);
         }
       }
     }
-    if (parts.continuesAfterLimit()) {
+    if (SegmentParts.continuesAfter(parts.all(), plan.limit())) {
       reader.skipFilesAfterLimit();
     }
     return reader.last();
   }
 
   private Parts parts(OplogSegment segment, OpTime after) throws InterruptedException {
-    List<Contents.Item> files = repository.contents().files(segment.id());
-    return new Parts(
-        segment,
-        SegmentParts.of(files, after, plan.limit()),
-        SegmentParts.continuesAfter(files, plan.limit()));
+    return parts(segment, repository.contents().files(segment.id()), after);
+  }
+
+  private Parts parts(OplogSegment segment, List<Contents.Item> files, OpTime after) {
+    return new Parts(segment, files, SegmentParts.of(files, after, plan.limit()));
   }
 
   /**

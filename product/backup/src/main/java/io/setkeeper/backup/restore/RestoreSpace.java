@@ -47,8 +47,13 @@ public final class RestoreSpace {
    */
   public static void check(FetchedBackup parts, DiskSpace space, Path data, Path work)
       throws IOException, InterruptedException {
-    long copy = parts.copyBytes();
-    long needed = needed(parts);
+    check(parts, parts.copyBytes(), space, data, work);
+  }
+
+  /** The same before it fetches this many bytes of the base backup. */
+  static void check(FetchedBackup parts, long copy, DiskSpace space, Path data, Path work)
+      throws IOException {
+    long needed = needed(parts, copy);
     long free = space.room(data);
     if (needed > free) {
       throw new AbortedException(
@@ -73,13 +78,18 @@ public final class RestoreSpace {
 
   /** The bytes that a restore needs on the volume. */
   public static long needed(FetchedBackup parts) throws InterruptedException {
-    return parts.copyBytes() + parts.oplogBytes() + FetchedBackup.JOURNAL;
+    return needed(parts, parts.copyBytes());
+  }
+
+  private static long needed(FetchedBackup parts, long copy) {
+    return copy + parts.oplogBytes() + FetchedBackup.JOURNAL;
   }
 
   /** The bytes of the work directory that the restored files will leave free. */
-  static long spare(FetchedBackup parts, DiskSpace space, Path data, Path work)
-      throws IOException, InterruptedException {
-    long onDisk = withoutLimit(space).room(work) - (isOneDisk(data, work) ? needed(parts) : 0);
+  static long spare(FetchedBackup parts, long copy, DiskSpace space, Path data, Path work)
+      throws IOException {
+    long onDisk =
+        withoutLimit(space).room(work) - (isOneDisk(data, work) ? needed(parts, copy) : 0);
     return Math.min(space.room(work), onDisk) - SpaceWatch.MARGIN;
   }
 

@@ -1,9 +1,11 @@
 package io.setkeeper.backup.restore;
 
+import com.mongodb.MongoException;
 import io.setkeeper.backup.disk.DiskSpace;
 import io.setkeeper.backup.mongod.ClusterRewrite;
 import io.setkeeper.backup.mongod.InitialSyncNeeded;
 import io.setkeeper.backup.mongod.MemberRecovery;
+import io.setkeeper.backup.mongod.Omission;
 import io.setkeeper.backup.mongod.OplogRestart;
 import io.setkeeper.backup.mongod.ReplayFailure;
 import io.setkeeper.backup.mongod.ReplayMode;
@@ -42,7 +44,8 @@ import java.util.function.Consumer;
 
 /**
  * The restore of one member's files from the repository. If a base backup is damaged, it uses an
- * older one. If that does not help, or the oplog is damaged, it uses the second repository.
+ * older one. If that does not help, or the oplog is damaged, it uses the second repository. For
+ * single collections, it tries a {@link PartialFetch} first.
  */
 record VolumeRestore(
     BackupSettings settings,
@@ -100,32 +103,66 @@ record VolumeRestore(
     try (RestoreProgress _ =
         new RestoreProgress(
             Duration.ofSeconds(30), passed -> out.accept(ReportText.estimate(total, passed)))) {
-      FetchedBackup fetched = fetch(repository, plans, text);
-      RestoredCredentials credentials = credentials(source, plans.getFirst().copy().set());
-      RecoveryPlan plan = fetched.plan();
-      try {
-        apply(fetched, credentials, text);
-      } catch (BackupFailure e) {
-        // A base backup that mongod can't open is deleted by its restore test. A set can end before
-        // that.
-        boolean mayBeUnverified = plan.copy().equals(own.copies().getLast());
-        if (!mayBeUnverified || plan.equals(plans.getLast()) || !mayAnotherAttemptHelp(e)) {
-          throw e;
-        }
-        out.accept("Falling back to an older base backup, because " + e.getMessage());
-        new RestoredVolume(settings).clear();
-        try {
-          apply(
-              fetch(repository, plans.subList(plans.indexOf(plan) + 1, plans.size()), text),
-              credentials,
-              text);
-        } catch (BackupFailure older) {
-          e.addSuppressed(older);
-          throw isSharded(older) ? older : e;
-        }
+      if (!PartialFetch.isWorthwhile(scope, plans.getFirst().copy())
+          || !restoreInPart(source, plans.getFirst(), own, text)) {
+        restoreWhole(source, plans, own, text);
       }
     }
     out.accept("Restored the data of " + text.words(target));
+  }
+
+  /** Returns false, and leaves no files, if the whole base backup has to be fetched instead. */
+  private boolean restoreInPart(
+      RestoreRepository source, RecoveryPlan plan, Backups own, ReportText text)
+      throws IOException, InterruptedException {
+    FetchedBackup fetched = begin(source.repository(), plan, text);
+    RestoredCredentials credentials = credentials(source, plan.copy().set());
+    try {
+      watched(() -> {
+        Omission omission = new PartialFetch(settings, fetched, own, scope, work, out).run();
+        tellReplay(text);
+        replay(fetched, credentials, firstMode, scope, Optional.of(omission));
+      });
+      return true;
+    } catch (BackupFailure | MongoException | AbortedException e) {
+      // A whole restore reads less of the archive, but needs more of everything else.
+      if (!mayAnotherAttemptHelp(e) || (e instanceof AbortedException && !ReadFailure.isIn(e))) {
+        throw e;
+      }
+      out.accept("Using the whole base backup, because " + FailureReason.of(e));
+      new RestoredVolume(settings).clear();
+      return false;
+    }
+  }
+
+  private void restoreWhole(
+      RestoreRepository source, List<RecoveryPlan> plans, Backups own, ReportText text)
+      throws IOException, InterruptedException {
+    Repository repository = source.repository();
+    FetchedBackup fetched = fetch(repository, plans, text);
+    RestoredCredentials credentials = credentials(source, plans.getFirst().copy().set());
+    RecoveryPlan plan = fetched.plan();
+    try {
+      apply(fetched, credentials, text);
+    } catch (BackupFailure e) {
+      // A base backup that mongod can't open is deleted by its restore test. A set can end before
+      // that.
+      boolean mayBeUnverified = plan.copy().equals(own.copies().getLast());
+      if (!mayBeUnverified || plan.equals(plans.getLast()) || !mayAnotherAttemptHelp(e)) {
+        throw e;
+      }
+      out.accept("Falling back to an older base backup, because " + e.getMessage());
+      new RestoredVolume(settings).clear();
+      try {
+        apply(
+            fetch(repository, plans.subList(plans.indexOf(plan) + 1, plans.size()), text),
+            credentials,
+            text);
+      } catch (BackupFailure older) {
+        e.addSuppressed(older);
+        throw isSharded(older) ? older : e;
+      }
+    }
   }
 
   /** Only the first member changes users, and only with authentication do they matter. */
@@ -156,9 +193,9 @@ record VolumeRestore(
    */
   private void apply(FetchedBackup fetched, RestoredCredentials credentials, ReportText text)
       throws IOException, InterruptedException {
-    out.accept("Applying the oplog up to " + text.words(settings.restoreTo()));
+    tellReplay(text);
     try {
-      watched(() -> replay(fetched, credentials, firstMode, scope));
+      watched(() -> replay(fetched, credentials, firstMode, scope, Optional.empty()));
     } catch (BackupFailure e) {
       if (!(e.getCause() instanceof ReplayFailure) || !mayAnotherAttemptHelp(e)) {
         throw e;
@@ -166,8 +203,14 @@ record VolumeRestore(
       out.accept("Starting again with a slower replay, because " + e.getMessage());
       new RestoredVolume(settings).clear();
       watched(() -> fetched.fetchCopy(settings.data()));
-      watched(() -> replay(fetched, credentials, ReplayMode.CONSERVATIVE, RestoreScope.ALL));
+      watched(() ->
+          replay(
+              fetched, credentials, ReplayMode.CONSERVATIVE, RestoreScope.ALL, Optional.empty()));
     }
+  }
+
+  private void tellReplay(ReportText text) {
+    out.accept("Applying the oplog up to " + text.words(settings.restoreTo()));
   }
 
   /** The share of single collections in the replay and the validation is not known. */
@@ -183,7 +226,8 @@ record VolumeRestore(
       FetchedBackup fetched,
       RestoredCredentials credentials,
       ReplayMode mode,
-      RestoreScope replayed)
+      RestoreScope replayed,
+      Optional<Omission> omission)
       throws InterruptedException {
     Restoration restoration =
         new Restoration(
@@ -192,7 +236,8 @@ record VolumeRestore(
             Supervision.telling(out),
             mode,
             replayed,
-            settings.fileOptions());
+            settings.fileOptions(),
+            omission);
     OpTime copied = fetched.plan().copy().at();
     Optional<ClusterRewrite> cluster =
         ClusterAddresses.in(settings.environment())
@@ -245,14 +290,8 @@ record VolumeRestore(
   /** Fetches the first undamaged base backup among the plans, if the disk has room for its plan. */
   private FetchedBackup fetch(Repository repository, List<RecoveryPlan> plans, ReportText text)
       throws IOException, InterruptedException {
-    RecoveryPlan plan = plans.getFirst();
-    checkRelease(plan.copy());
-    Instant copied = Instant.ofEpochSecond(plan.copy().at().seconds());
-    out.accept(
-        "Fetching the base backup of %s and the oplog that follows it"
-            .formatted(text.words(copied)));
     Path data = settings.data();
-    FetchedBackup fetched = new FetchedBackup(repository, plan, work.resolve("oplog"));
+    FetchedBackup fetched = begin(repository, plans.getFirst(), text);
     try {
       if (!settings.isAnyway()) {
         RestoreSpace.check(fetched, DiskSpace.ofProcess(), data, work);
@@ -260,8 +299,8 @@ record VolumeRestore(
       if (members.isFirstOfNewSet() && members.allRestore(fetched.copyBytes())) {
         out.accept(RestoreProtocol.ALL_MEMBERS);
       }
-      long spare = RestoreSpace.spare(fetched, DiskSpace.ofProcess(), data, work);
-      watched(() -> fetched.fetchCopyAndFirstOplog(data, spare));
+      long spare = RestoreSpace.spare(fetched, fetched.copyBytes(), DiskSpace.ofProcess(), data, work);
+      watched(() -> fetched.fetchCopyAndFirstOplog(data, List.of(), spare));
       return fetched;
     } catch (BackupFailure e) {
       if (plans.size() == 1 || !mayAnotherAttemptHelp(e)) {
@@ -276,6 +315,16 @@ record VolumeRestore(
         throw e;
       }
     }
+  }
+
+  private FetchedBackup begin(Repository repository, RecoveryPlan plan, ReportText text)
+      throws InterruptedException {
+    checkRelease(plan.copy());
+    Instant copied = Instant.ofEpochSecond(plan.copy().at().seconds());
+    out.accept(
+        "Fetching the base backup of %s and the oplog that follows it"
+            .formatted(text.words(copied)));
+    return new FetchedBackup(repository, plan, work.resolve("oplog"));
   }
 
   private void checkRelease(BaseBackup copy) {

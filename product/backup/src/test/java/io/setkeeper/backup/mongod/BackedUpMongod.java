@@ -7,8 +7,10 @@ import com.mongodb.WriteConcern;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.model.Filters;
 import io.setkeeper.backup.oplog.OplogTail;
+import io.setkeeper.backup.oplog.RestoreScope;
 import io.setkeeper.backup.oplog.SegmentFiles;
 import io.setkeeper.backup.restore.RestoreJob;
+import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.history.BaseBackup;
@@ -240,6 +242,19 @@ public final class BackedUpMongod implements AutoCloseable {
     new RestoreJob(
             new BackupSettings(variables), Files.createTempDirectory(directory, "work"), said::add)
         .run();
+  }
+
+  /** Restores the second of an entry into a new volume, as the worker of a collection restore. */
+  Path restore(OpTime to, RestoreScope scope, Map<String, String> more)
+      throws IOException, InterruptedException {
+    Path volume = Files.createTempDirectory(directory, "volume");
+    Map<String, String> variables = new HashMap<>(settings(volume).environment());
+    variables.put(BackupSettings.RESTORE_TO, Long.toString(to.seconds()));
+    variables.putAll(more);
+    new RestoreJob(
+            new BackupSettings(variables), Files.createTempDirectory(directory, "work"), said::add)
+        .restoreAs(new HostPort(ServerLauncher.HOST, ClosedPort.free()), ReplayMode.FAST, scope);
+    return volume;
   }
 
   /** Whether the oplog of files that no mongod has open begins before a time. */

@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
@@ -66,6 +67,7 @@ class ClusterRestoreIT {
   private BareServer a;
   private BareServer b;
   private BareServer router;
+  private long renaming;
   private long resharding;
   private long inFlight;
 
@@ -76,15 +78,18 @@ class ClusterRestoreIT {
     Bank bank = new Bank(router.client());
     bank.moveHalfTo("b");
     bank.transfer("teller", 1);
-    router
-        .client()
-        .getDatabase("bank")
-        .getCollection("cards")
-        .insertMany(
-            IntStream.range(0, 10)
-                .mapToObj(id -> new Document("_id", id).append("owner", id))
-                .toList());
     router.run("{shardCollection: 'bank.cards', key: {_id: 1}}");
+
+    a.run(
+        """
+        {configureFailPoint: 'failCommand', mode: 'alwaysOn', data: {errorCode: 6,
+         failInternalCommands: true, failCommands: ['_shardsvrRenameCollectionParticipant']}}
+        """);
+    begin(() -> router.run("{renameCollection: 'attic.old', to: 'attic.new'}"));
+    String rename = "{'_id.operationType': /^renameCollection/}";
+    renaming = secondWith(() -> !a.notes("system.sharding_ddl_coordinators", rename).isEmpty());
+    a.run("{configureFailPoint: 'failCommand', mode: 'off'}");
+    patiently().until(() -> a.notes("system.sharding_ddl_coordinators", rename).isEmpty());
 
     config.run("{configureFailPoint: 'reshardingPauseCoordinatorBeforeCloning', mode: 'alwaysOn'}");
     begin(() ->
@@ -126,6 +131,19 @@ class ClusterRestoreIT {
             Document.parse(
                 "{_id: 'gone:27017', ping: {$date: 1000}, created: {$date: 1000}, up: {$numberLong: '1'}, waiting: true}"));
     new Bank(plain.client()).open();
+    // A restore of other collections leaves out these, because they are large.
+    Random random = new Random(1);
+    plain
+        .client()
+        .getDatabase("bank")
+        .getCollection("cards")
+        .insertMany(
+            IntStream.range(0, 10)
+                .mapToObj(id -> new Document("_id", id).append("owner", id))
+                .map(card -> card.append("photo", RandomWrites.noise(random, 200_000)))
+                .toList());
+    new RandomWrites(plain.client(), random).enlarge("attic.old", 2);
+    new RandomWrites(plain.client(), random).enlarge("attic.large", 32);
     copy(plain);
     copy(config);
     a = kept(plain.asShard(Need.FORMER_MONGOD.program()));
@@ -229,33 +247,8 @@ class ClusterRestoreIT {
             new CollectionName("bank", "*"), new CollectionName("before", "*"), true, List.of());
     router.run("{enableSharding: 'before', primaryShard: 'a'}");
     router.run("{shardCollection: 'before.ledger', key: {other: 1}}");
-    Map<String, String> variables = new HashMap<>(environment());
-    variables.putAll(
-        Map.of(
-            RestoreProtocol.ID,
-            "id",
-            BackupSettings.OF,
-            "shop/settings",
-            BackupSettings.PROGRAM,
-            Need.MONGOD.program().toString(),
-            BackupSettings.DATA,
-            directory.resolve("worker").toString(),
-            BackupSettings.RESTORE_TO,
-            Long.toString(inFlight),
-            WorkerProtocol.PARTS,
-            "shop/settings=settings shop/a=a shop/b=b",
-            WorkerProtocol.HOSTS,
-            router.address().replace("router/", ""),
-            WorkerProtocol.SELECTION,
-            selection.toJson(),
-            "MONGODB_USERNAME",
-            "admin",
-            "MONGODB_PASSWORD",
-            "secret"));
-    List<String> log = new ArrayList<>();
 
-    new CollectionRestoreJob(new BackupSettings(variables), directory.resolve("work"), log::add)
-        .run();
+    List<String> log = restoreCollections(selection, inFlight);
 
     assertThat(log).endsWith("Finished: restored 112 documents");
     assertThat(log)
@@ -275,6 +268,35 @@ class ClusterRestoreIT {
     assertThat(config.notes("collections", "{_id: /^before/}"))
         .map(it -> it.get("_id"))
         .containsExactlyInAnyOrder("before.accounts", "before.cards", "before.ledger");
+  }
+
+  @Test
+  void aCollectionIsCopiedBackWithoutTheFilesOfOneThatIsBeingMigrated() throws Exception {
+    CollectionSelection selection =
+        new CollectionSelection(
+            new CollectionName("bank", "ledger"),
+            new CollectionName("part", "ledger"),
+            false,
+            List.of());
+
+    assertThat(restoreCollections(selection, inFlight))
+        .anyMatch(it -> it.startsWith("The restore needs"))
+        .noneMatch(it -> it.startsWith("Using the whole base backup"))
+        .endsWith("Finished: restored 2 documents");
+  }
+
+  @Test
+  void aCollectionThatIsGettingTheSelectedNameKeepsItsDocuments() throws Exception {
+    CollectionSelection selection =
+        new CollectionSelection(
+            new CollectionName("attic", "new"),
+            new CollectionName("attic", "before"),
+            false,
+            List.of());
+
+    assertThat(restoreCollections(selection, renaming))
+        .anyMatch(it -> it.startsWith("Starting again with all collections"))
+        .endsWith("Finished: restored 2 documents");
   }
 
   @Test
@@ -308,6 +330,38 @@ class ClusterRestoreIT {
               () -> new ClusterRewrite(addresses("a", "b"), false, said::add).check(restoreTest))
           .hasMessageContaining("still has the address");
     }
+  }
+
+  /** Runs the worker, and returns its log. */
+  private List<String> restoreCollections(CollectionSelection selection, long second)
+      throws Exception {
+    Map<String, String> variables = new HashMap<>(environment());
+    variables.putAll(
+        Map.of(
+            RestoreProtocol.ID,
+            "id",
+            BackupSettings.OF,
+            "shop/settings",
+            BackupSettings.PROGRAM,
+            Need.MONGOD.program().toString(),
+            BackupSettings.DATA,
+            Files.createTempDirectory(directory, "worker").toString(),
+            BackupSettings.RESTORE_TO,
+            Long.toString(second),
+            WorkerProtocol.PARTS,
+            "shop/settings=settings shop/a=a shop/b=b",
+            WorkerProtocol.HOSTS,
+            router.address().replace("router/", ""),
+            WorkerProtocol.SELECTION,
+            selection.toJson(),
+            "MONGODB_USERNAME",
+            "admin",
+            "MONGODB_PASSWORD",
+            "secret"));
+    List<String> log = new ArrayList<>();
+    new CollectionRestoreJob(new BackupSettings(variables), directory.resolve("work"), log::add)
+        .run();
+    return log;
   }
 
   private CloneMongod recovered(BareServer set) throws InterruptedException {

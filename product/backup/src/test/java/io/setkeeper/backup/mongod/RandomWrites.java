@@ -38,6 +38,26 @@ public record RandomWrites(MongoClient client, Random random) {
     }
   }
 
+  /** Makes the table of each collection larger than a megabyte. */
+  public void enlarge() {
+    NAMES.forEach(name -> enlarge(name, 2));
+  }
+
+  /** Adds documents of a megabyte each, which can't be compressed. */
+  public void enlarge(String name, int megabytes) {
+    for (int i = 0; i < megabytes; i++) {
+      Document large = document();
+      collection(name)
+          .insertOne(large.append("n", large.get("key")).append("noise", noise(random, 1 << 20)));
+    }
+  }
+
+  static byte[] noise(Random random, int length) {
+    byte[] bytes = new byte[length];
+    random.nextBytes(bytes);
+    return bytes;
+  }
+
   private void write(MongoCollection<Document> collection) {
     int remainder = random.nextInt(3);
     switch (random.nextInt(24)) {

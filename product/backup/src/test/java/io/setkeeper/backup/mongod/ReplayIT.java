@@ -3,9 +3,15 @@ package io.setkeeper.backup.mongod;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.mongodb.MongoNamespace;
+import com.mongodb.WriteConcern;
 import com.mongodb.client.MongoCollection;
+import com.mongodb.client.MongoDatabase;
+import com.mongodb.client.model.CreateCollectionOptions;
 import com.mongodb.client.model.Filters;
 import com.mongodb.client.model.Indexes;
+import com.mongodb.client.model.RenameCollectionOptions;
+import com.mongodb.client.model.TimeSeriesOptions;
 import com.mongodb.client.model.Updates;
 import io.setkeeper.backup.oplog.Entries;
 import io.setkeeper.backup.oplog.LaterEntries;
@@ -43,12 +49,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Replays of a real oplog, for all collections and for one. */
 @Needs({Need.MONGOD, Need.RESTIC})
 @Timeout(300)
 class ReplayIT {
+  private static final String WHOLE = "Using the whole base backup, because ";
+  private static final TimeSeriesOptions SERIES = new TimeSeriesOptions("at");
+  private static final String POINT = "{at: {$date: '2026-12-17T14:03:07Z'}}";
+
   private final List<String> said = new ArrayList<>();
   private final List<String> deferred = new ArrayList<>();
   @TempDir private Path directory = Path.of("");
@@ -161,6 +172,145 @@ class ReplayIT {
     assertThat(BackedUpMongod.orders(directory.resolve("volume"))).containsExactly("one");
   }
 
+  @ParameterizedTest(name = "seed {0}, trimmed: {1}")
+  @Tag("long")
+  @Tag("releases")
+  @CsvSource({"5, false", "6, true"})
+  void aCollectionIsRestoredWithoutTheFilesOfTheOthers(int seed, boolean isTrimmed)
+      throws Exception {
+    RandomWrites writes = new RandomWrites(set.client(), new Random(seed));
+    writes.run(20);
+    writes.enlarge();
+    for (String name : List.of("early", "late", "replaced", "dropped", "moved")) {
+      writes.enlarge("shop." + name, 2);
+    }
+    shop().createCollection("series", new CreateCollectionOptions().timeSeriesOptions(SERIES));
+    byte[] noise = RandomWrites.noise(new Random(seed), 2 << 20);
+    shop().getCollection("series").insertOne(Document.parse(POINT).append("noise", noise));
+    shop().createView("view", "large", List.of());
+    OpTime first = insertLargeCollection();
+    holdCheckpoint();
+    for (String name : List.of("large", "early", "late", "a")) {
+      shop().getCollection(name).updateOne(Filters.empty(), Updates.inc("changes", 1));
+    }
+    rename("early", "fromEarly");
+    rename("moved", "replaced");
+    shop().getCollection("dropped").drop();
+    shop().getCollection("created").insertOne(new Document());
+    saveCopy(isTrimmed);
+    rename("late", "fromLate");
+    shop().getCollection("series").insertOne(Document.parse(POINT));
+    shop().getCollection("large").createIndex(Indexes.ascending("changes"));
+    writes.run(60);
+    OpTime last = set.insert("shop", "large", "{}");
+    Fingerprint original = Fingerprint.of(set.client());
+    set.archive(first, last);
+
+    assertThat(fetchAndRestore(last, all("shop", "early", "late", "large")).differences(original))
+        .contains("shop.large")
+        .isSubsetOf("shop.large", "shop.ticks", "other.a");
+    assertThat(fetchAndRestore(last, only("shop.a")).differences(original))
+        .doesNotContain("shop.a");
+    Fingerprint other = fetchAndRestore(last, only("other.a"));
+    assertThat(other.differences(original)).doesNotContain("other.a");
+    assertThat(other.collections().keySet()).isEqualTo(original.collections().keySet());
+    assertThat(set.said()).noneMatch(it -> it.startsWith(WHOLE));
+  }
+
+  @Test
+  @Tag("long")
+  void aCollectionWhoseIndexIsBeingBuiltIsFetched() throws Exception {
+    new RandomWrites(set.client(), new Random(1)).enlarge("shop.orders", 2);
+    OpTime first = insertLargeCollection();
+    set.run("{configureFailPoint: 'hangAfterIndexBuildFirstDrain', mode: 'alwaysOn'}");
+    var _ = CompletableFuture.runAsync(() -> orders().createIndex(Indexes.ascending("a")));
+    Awaitility.await()
+        .until(() -> oplog().countDocuments(Filters.eq("o.startIndexBuild", "orders")) > 0);
+    var _ = set.insert("shop", "wanted", "{}");
+    saveCopy(false);
+    set.run("{configureFailPoint: 'hangAfterIndexBuildFirstDrain', mode: 'off'}");
+    Awaitility.await()
+        .until(() -> oplog().countDocuments(Filters.eq("o.commitIndexBuild", "orders")) > 0);
+    OpTime last = set.insert("shop", "wanted", "{}");
+    set.archive(first, last);
+
+    assertThat(fetchAndRestore(last, only("shop.wanted")).differences(Fingerprint.of(set.client())))
+        .containsExactly("shop.large", "shop.ticks");
+    assertThat(set.said()).noneMatch(it -> it.startsWith(WHOLE));
+  }
+
+  @ParameterizedTest
+  @Tag("long")
+  @CsvSource({
+    "prepared, a transaction was open during the base backup",
+    "unarchived, the archived oplog begins after its last checkpoint",
+    "failing, the temporary mongod stopped with exit code 14"
+  })
+  void theWholeBaseBackupIsFetchedIfAPartMayNotDo(String trouble, String reason) throws Exception {
+    var _ = set.insert("shop", "orders", "{_id: 'first'}");
+    OpTime first = insertLargeCollection();
+    Runnable commit = trouble.equals("prepared") ? set.prepare("prepared") : () -> {};
+    holdCheckpoint();
+    shop().getCollection("orders").insertOne(new Document("_id", "second"));
+    OpTime copied = saveCopy(false);
+    commit.run();
+    OpTime last = set.insert("shop", "orders", "{_id: 'third'}");
+    set.archive(trouble.equals("unarchived") ? copied : first, last);
+    if (trouble.equals("failing")) {
+      // The first replay is that of the partial base backup.
+      String once = "mkdir '%s' && exit 14".formatted(directory.resolve("failed"));
+      program = withScript("case \"$*\" in *--replSet*) %s ;; esac".formatted(once));
+    }
+
+    assertThat(fetchAndRestore(last, only("shop.orders")).differences(Fingerprint.of(set.client())))
+        .containsExactly("shop.ticks");
+    assertThat(set.said()).anyMatch(it -> it.startsWith(WHOLE + reason));
+  }
+
+  /** Makes the base backup large enough for a partial download, and returns the next entry. */
+  private OpTime insertLargeCollection() {
+    new RandomWrites(set.client(), new Random(0)).enlarge("shop.large", 66);
+    return set.insert("shop", "large", "{}");
+  }
+
+  /** Until the next base backup, writes are in the oplog, but not in a checkpoint. */
+  private void holdCheckpoint() {
+    var _ = set.insert("shop", "ticks", "{}");
+    set.run("{configureFailPoint: 'disableSnapshotting', mode: 'alwaysOn'}");
+  }
+
+  private OpTime saveCopy(boolean isTrimmed) throws Exception {
+    Path files = directory.resolve("base");
+    OpTime at = set.copyTo(files);
+    set.run("{configureFailPoint: 'disableSnapshotting', mode: 'off'}");
+    if (isTrimmed) {
+      new ShortOplog(program, files, Supervision.logging()).make();
+    }
+    return set.repository().save(files, BackedUpMongod.SET, at, Optional.empty()).at();
+  }
+
+  private Fingerprint fetchAndRestore(OpTime to, RestoreScope scope) throws Exception {
+    Path files = set.restore(to, scope, Map.of(BackupSettings.PROGRAM, program.toString()));
+    if (set.said().stream().noneMatch(it -> it.startsWith(WHOLE))) {
+      assertThat(files.toFile().listFiles()).allMatch(it -> it.length() < 60 << 20);
+    }
+    try (CloneMongod restored = CloneMongod.alone(program, files, Supervision.logging())) {
+      return fingerprint(restored, scope);
+    }
+  }
+
+  private void rename(String from, String to) {
+    shop()
+        .getCollection(from)
+        .renameCollection(
+            new MongoNamespace("shop", to), new RenameCollectionOptions().dropTarget(true));
+  }
+
+  /** Its writes do not wait for a checkpoint that is held. */
+  private MongoDatabase shop() {
+    return set.client().getDatabase("shop").withWriteConcern(WriteConcern.W1);
+  }
+
   /** Replays the running member's oplog on a copy of the base backup, without a second attempt. */
   private Fingerprint restore(OpTime base, ReplayMode mode, RestoreScope scope) throws Exception {
     Path files = Files.createTempDirectory(directory, "restored");
@@ -181,11 +331,15 @@ class ReplayIT {
             program, files, Supervision.telling(said::add), mode, scope, FileOptions.UNKNOWN);
     try (CloneMongod restored = restoration.recover(base, later)) {
       restoration.validate(restored);
-      Collections.stored(restored.client()).stream()
-          .filter(it -> scope.includes(it.database(), it.name()))
-          .forEach(it -> buildDeferredIndexes(restored, it));
-      return Fingerprint.of(restored.client());
+      return fingerprint(restored, scope);
     }
+  }
+
+  private Fingerprint fingerprint(CloneMongod restored, RestoreScope scope) {
+    Collections.stored(restored.client()).stream()
+        .filter(it -> scope.includes(it.database(), it.name()))
+        .forEach(it -> buildDeferredIndexes(restored, it));
+    return Fingerprint.of(restored.client());
   }
 
   private void buildDeferredIndexes(CloneMongod mongod, Collections.Collection collection) {
@@ -216,6 +370,12 @@ class ReplayIT {
     CollectionName name = CollectionName.parse(collection).orElseThrow();
     return new RestoreScope(
         Optional.of(new CollectionSelection(name, name, false, List.of())), true);
+  }
+
+  private static RestoreScope all(String database, String... excluded) {
+    CollectionName name = new CollectionName(database, "*");
+    return new RestoreScope(
+        Optional.of(new CollectionSelection(name, name, false, List.of(excluded))), true);
   }
 
   private MongoCollection<Document> orders() {

@@ -126,11 +126,21 @@ public final class Contents {
     return files;
   }
 
-  /** Writes some files of a segment into a directory, which is created. */
+  /** Writes some files of a snapshot into a directory, which is created. */
   public void restore(String id, List<Item> files, Path to) throws InterruptedException {
+    restore(id, "--include", files, to);
+  }
+
+  /** Writes all other files of a snapshot into a directory. */
+  public void restoreWithout(String id, List<Item> files, Path to) throws InterruptedException {
+    restore(id, "--exclude", files, to);
+  }
+
+  private void restore(String id, String option, List<Item> files, Path to)
+      throws InterruptedException {
     List<String> arguments =
         new ArrayList<>(List.of("restore", id, "--json", "--target", to.toString()));
-    files.forEach(file -> arguments.addAll(List.of("--include", "/" + file.name())));
+    files.forEach(file -> arguments.addAll(List.of(option, "/" + file.name())));
     var _ = restic.read(home, arguments);
   }
 }
