@@ -42,6 +42,10 @@ public final class ServerLauncher {
   static final String HOST = "127.0.0.1";
 
   private static final int KEY_BYTES = 32;
+  private static final Path TEMPORARY = Path.of(System.getProperty("java.io.tmpdir"));
+
+  /** A container can write to it even if its root file system is read-only. */
+  private static final Path SHARED_MEMORY = Path.of("/dev/shm");
 
   private static final Predicate<String> IS_INHERITED =
       Pattern.compile(
@@ -114,7 +118,13 @@ public final class ServerLauncher {
     }
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().keySet().removeIf(IS_INHERITED.negate());
-    return System.getProperty("os.name").equals("Linux") ? withPipe(builder) : withFile(builder);
+    if (!System.getProperty("os.name").equals("Linux")) {
+      return withFile(builder, TEMPORARY);
+    }
+    if (!command.contains("--configsvr") && !command.contains("--shardsvr")) {
+      return withPipe(builder);
+    }
+    return withFile(builder, Files.isWritable(SHARED_MEMORY) ? SHARED_MEMORY : TEMPORARY);
   }
 
   /** A pod may have no writable directory whose files mongod accepts as private. */
@@ -128,9 +138,12 @@ public final class ServerLauncher {
     return process;
   }
 
-  /** On macOS, a pipe's mode includes the group, so mongod would refuse it as a key file. */
-  private Process withFile(ProcessBuilder builder) throws IOException {
-    Path file = Files.createTempFile("setkeeper-", ".key");
+  /**
+   * On macOS, a pipe's mode includes the group, so mongod would refuse it as a key file. With a
+   * role in a sharded cluster, mongod 8.0 reads the key twice, and would find the pipe empty.
+   */
+  private Process withFile(ProcessBuilder builder, Path directory) throws IOException {
+    Path file = Files.createTempFile(directory, "setkeeper-", ".key");
     try {
       return builder.redirectInput(Files.writeString(file, key).toFile()).start();
     } finally {
