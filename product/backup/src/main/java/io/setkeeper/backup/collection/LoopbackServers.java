@@ -31,6 +31,7 @@ import org.bson.Document;
 final class LoopbackServers implements AutoCloseable {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
   private static final Duration TIMEOUT = Duration.ofMinutes(30);
+  private static final Duration CLIENT_TIMEOUT = Duration.ofSeconds(10);
 
   private final ServerLauncher launcher = new ServerLauncher();
   private final List<Server> servers = new ArrayList<>();
@@ -64,17 +65,19 @@ final class LoopbackServers implements AutoCloseable {
     checkFree(address);
     return add(
         launcher.mongod(program, files, address.port(), CacheSize.SMALLEST, List.of(options)),
-        address);
+        launcher.client(address.port(), CLIENT_TIMEOUT));
   }
 
-  /** Starts the mongos that belongs to a mongod program. */
+  /** Starts the mongos that belongs to a mongod program. The first mongod is its config server. */
   MongoClient router(Path mongod, String configServers, HostPort address) throws IOException {
     Path mongos = mongod.resolveSibling("mongos");
     if (mongod.isAbsolute() && !Files.exists(mongos)) {
       mongos = mongod.toRealPath().resolveSibling("mongos");
     }
     checkFree(address);
-    return add(launcher.router(mongos, configServers, address.port()), address);
+    return add(
+        launcher.router(mongos, configServers, servers.getFirst().client(), address.port()),
+        launcher.routerClient(address.port(), CLIENT_TIMEOUT));
   }
 
   private static void checkFree(HostPort address) {
@@ -83,10 +86,9 @@ final class LoopbackServers implements AutoCloseable {
     }
   }
 
-  private MongoClient add(Process process, HostPort address) {
+  private MongoClient add(Process process, MongoClient client) {
     RecoveryLog log = new RecoveryLog();
     Thread.ofPlatform().daemon().name("mongod-log").start(() -> CloneMongod.read(process, log));
-    MongoClient client = launcher.client(address.port(), Duration.ofSeconds(10));
     servers.add(new Server(process, client, log));
     return client;
   }

@@ -86,18 +86,36 @@ public final class ServerLauncher {
                 cache.option(),
                 "--setParameter=ttlMonitorEnabled=false"));
     command.addAll(more);
+    if (access == Access.KEY_ONLY) {
+      // No client can use this mechanism without TLS. The key's user can always use SCRAM.
+      command.add("--setParameter=authenticationMechanisms=MONGODB-X509");
+    }
     return start(command, port);
   }
 
-  /** Starts a mongos. */
-  public Process router(Path program, String configServers, int port) throws IOException {
+  /**
+   * Starts a mongos. It accepts the stored users, so a {@link RouterUser} replaces them first.
+   *
+   * @param primary a client of the config servers, whose files must be temporary
+   */
+  public Process router(Path program, String configServers, MongoClient primary, int port)
+      throws IOException {
+    RouterUser.replaceAll(primary, key);
     return start(List.of(program.toString(), "--configdb=" + configServers), port);
   }
 
   /** Opens a client of one of the servers, which may do everything. */
   public MongoClient client(int port, Duration timeout) {
-    MongodAccess withKey =
-        new MongodAccess(Optional.of(Credentials.ofMembers(key)), Optional.empty());
+    return client(port, Credentials.ofMembers(key), timeout);
+  }
+
+  /** The same for a router. */
+  public MongoClient routerClient(int port, Duration timeout) {
+    return client(port, Credentials.of(RouterUser.NAME, key), timeout);
+  }
+
+  private static MongoClient client(int port, Credentials credentials, Duration timeout) {
+    MongodAccess withKey = new MongodAccess(Optional.of(credentials), Optional.empty());
     return DirectClient.open(new HostPort(HOST, port), withKey, "setkeeper-restore", timeout);
   }
 
@@ -112,10 +130,6 @@ public final class ServerLauncher {
             "--setParameter=enableLocalhostAuthBypass=false",
             "--setParameter=disableLogicalSessionCacheRefresh=true",
             "--setParameter=diagnosticDataCollectionEnabled=false"));
-    if (access == Access.KEY_ONLY) {
-      // No client can use this mechanism without TLS. The key's user can always use SCRAM.
-      command.add("--setParameter=authenticationMechanisms=MONGODB-X509");
-    }
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().keySet().removeIf(IS_INHERITED.negate());
     if (!System.getProperty("os.name").equals("Linux")) {
