@@ -30,7 +30,9 @@ public record TableList(Path files) {
 
   /** Makes tables empty whose files are missing: a table without a checkpoint has no records. */
   public void empty(Predicate<String> fileName) throws IOException {
-    change(fileName, pair -> pair.stream().map(CHECKPOINTS::matcher).map(it -> it.replaceAll("")).toList());
+    change(
+        fileName,
+        pair -> pair.stream().map(CHECKPOINTS::matcher).map(it -> it.replaceAll("")).toList());
   }
 
   /** Removes tables, so that WiredTiger does not create their files. */
@@ -48,7 +50,8 @@ public record TableList(Path files) {
     for (int i = 0; i < lines.size(); i += 2) {
       List<String> pair = lines.subList(i, Math.min(i + 2, lines.size()));
       var key = KEY.matcher(pair.getFirst());
-      changed.addAll(key.matches() && fileName.test(key.group(1) + ".wt") ? change.apply(pair) : pair);
+      changed.addAll(
+          key.matches() && fileName.test(key.group(1) + ".wt") ? change.apply(pair) : pair);
     }
     Files.write(file(), changed, StandardCharsets.ISO_8859_1);
   }

@@ -112,7 +112,13 @@ public record StoredCatalog(BsonTimestamp checkpoint, List<Entry> entries) {
           metadata.getArray("indexes", new BsonArray()).stream()
               .anyMatch(it -> !BsonBoolean.TRUE.equals(it.asDocument().get("ready")));
       MongoNamespace name = new MongoNamespace(metadata.getString("ns").getValue());
-      return Optional.of(new Entry(name, options.getBinary("uuid"), files, options.containsKey("timeseries"), isBuilding))
+      return Optional.of(
+              new Entry(
+                  name,
+                  options.getBinary("uuid"),
+                  files,
+                  options.containsKey("timeseries"),
+                  isBuilding))
           .filter(_ -> !logged.containsKey("truncated"));
     } catch (RuntimeException unknown) {
       return Optional.empty();

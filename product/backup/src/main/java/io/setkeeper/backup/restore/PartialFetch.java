@@ -26,6 +26,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bson.RawBsonDocument;
 
 /**
@@ -58,9 +59,9 @@ import org.bson.RawBsonDocument;
  *       OplogTrim}. {@link Omission} refuses such files.
  * </ol>
  *
- * <p>A {@link TableList} empties the tables. A base backup whose oplog was trimmed has none, so there
- * mongod drops the collections and creates them again. mongod's option {@code --restore} is of no
- * use: it deletes the views of missing collections (measured).
+ * <p>A {@link TableList} empties the tables. A base backup whose oplog was trimmed has none, so
+ * there mongod drops the collections and creates them again. mongod's option {@code --restore} is
+ * of no use: it deletes the views of missing collections (measured).
  *
  * <p>After any {@link BackupFailure}, the caller begins again with the whole base backup.
  *
@@ -141,14 +142,14 @@ record PartialFetch(
         oplog);
   }
 
-  private StoredCatalog readCatalog(Path data) throws IOException, InterruptedException {
+  private StoredCatalog readCatalog(Path data) throws IOException {
     DataFiles.disarm(data);
     Path copy = DataFiles.empty(data.resolve("setkeeper-catalog"));
-    try {
-      for (Contents.Item item : fetched.copyFiles()) {
-        Path file = data.resolve(item.name());
-        if (DataFiles.isOfMongod(file) && !IS_TABLE.test(item.name()) && Files.exists(file)) {
-          Files.copy(file, copy.resolve(item.name()));
+    try (Stream<Path> files = Files.list(data)) {
+      for (Path file : files.filter(DataFiles::isOfMongod).toList()) {
+        String name = String.valueOf(file.getFileName());
+        if (!IS_TABLE.test(name)) {
+          Files.copy(file, copy.resolve(name));
         }
       }
       new TableList(copy).remove(IS_TABLE);

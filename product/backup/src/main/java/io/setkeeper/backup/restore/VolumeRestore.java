@@ -299,7 +299,8 @@ record VolumeRestore(
       if (members.isFirstOfNewSet() && members.allRestore(fetched.copyBytes())) {
         out.accept(RestoreProtocol.ALL_MEMBERS);
       }
-      long spare = RestoreSpace.spare(fetched, fetched.copyBytes(), DiskSpace.ofProcess(), data, work);
+      long spare =
+          RestoreSpace.spare(fetched, fetched.copyBytes(), DiskSpace.ofProcess(), data, work);
       watched(() -> fetched.fetchCopyAndFirstOplog(data, List.of(), spare));
       return fetched;
     } catch (BackupFailure e) {
