@@ -42,6 +42,10 @@ public final class ServerLauncher {
   static final String HOST = "127.0.0.1";
 
   private static final int KEY_BYTES = 32;
+  private static final Path TEMPORARY = Path.of(System.getProperty("java.io.tmpdir"));
+
+  /** A container can write to it even if its root file system is read-only. */
+  private static final Path SHARED_MEMORY = Path.of("/dev/shm");
 
   private static final Predicate<String> IS_INHERITED =
       Pattern.compile(
@@ -82,18 +86,36 @@ public final class ServerLauncher {
                 cache.option(),
                 "--setParameter=ttlMonitorEnabled=false"));
     command.addAll(more);
+    if (access == Access.KEY_ONLY) {
+      // No client can use this mechanism without TLS. The key's user can always use SCRAM.
+      command.add("--setParameter=authenticationMechanisms=MONGODB-X509");
+    }
     return start(command, port);
   }
 
-  /** Starts a mongos. */
-  public Process router(Path program, String configServers, int port) throws IOException {
+  /**
+   * Starts a mongos. It accepts the stored users, so a {@link RouterUser} replaces them first.
+   *
+   * @param primary a client of the config servers, whose files must be temporary
+   */
+  public Process router(Path program, String configServers, MongoClient primary, int port)
+      throws IOException {
+    RouterUser.replaceAll(primary, key);
     return start(List.of(program.toString(), "--configdb=" + configServers), port);
   }
 
   /** Opens a client of one of the servers, which may do everything. */
   public MongoClient client(int port, Duration timeout) {
-    MongodAccess withKey =
-        new MongodAccess(Optional.of(Credentials.ofMembers(key)), Optional.empty());
+    return client(port, Credentials.ofMembers(key), timeout);
+  }
+
+  /** The same for a router. */
+  public MongoClient routerClient(int port, Duration timeout) {
+    return client(port, Credentials.of(RouterUser.NAME, key), timeout);
+  }
+
+  private static MongoClient client(int port, Credentials credentials, Duration timeout) {
+    MongodAccess withKey = new MongodAccess(Optional.of(credentials), Optional.empty());
     return DirectClient.open(new HostPort(HOST, port), withKey, "setkeeper-restore", timeout);
   }
 
@@ -108,13 +130,15 @@ public final class ServerLauncher {
             "--setParameter=enableLocalhostAuthBypass=false",
             "--setParameter=disableLogicalSessionCacheRefresh=true",
             "--setParameter=diagnosticDataCollectionEnabled=false"));
-    if (access == Access.KEY_ONLY) {
-      // No client can use this mechanism without TLS. The key's user can always use SCRAM.
-      command.add("--setParameter=authenticationMechanisms=MONGODB-X509");
-    }
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().keySet().removeIf(IS_INHERITED.negate());
-    return System.getProperty("os.name").equals("Linux") ? withPipe(builder) : withFile(builder);
+    if (!System.getProperty("os.name").equals("Linux")) {
+      return withFile(builder, TEMPORARY);
+    }
+    if (!command.contains("--configsvr") && !command.contains("--shardsvr")) {
+      return withPipe(builder);
+    }
+    return withFile(builder, Files.isWritable(SHARED_MEMORY) ? SHARED_MEMORY : TEMPORARY);
   }
 
   /** A pod may have no writable directory whose files mongod accepts as private. */
@@ -128,9 +152,12 @@ public final class ServerLauncher {
     return process;
   }
 
-  /** On macOS, a pipe's mode includes the group, so mongod would refuse it as a key file. */
-  private Process withFile(ProcessBuilder builder) throws IOException {
-    Path file = Files.createTempFile("setkeeper-", ".key");
+  /**
+   * On macOS, a pipe's mode includes the group, so mongod would refuse it as a key file. With a
+   * role in a sharded cluster, mongod 8.0 reads the key twice, and would find the pipe empty.
+   */
+  private Process withFile(ProcessBuilder builder, Path directory) throws IOException {
+    Path file = Files.createTempFile(directory, "setkeeper-", ".key");
     try {
       return builder.redirectInput(Files.writeString(file, key).toFile()).start();
     } finally {
