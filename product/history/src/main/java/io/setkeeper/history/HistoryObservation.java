@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
  *
  * @param states by member, and that of the {@link History#SET}; empty before the set has formed
  * @param self this sidecar, with the term of its mongod
+ * @param elected the primary of that term
  * @param reporting the Ready pods whose sidecars report a primary
  * @param isForming whether the Lease may be in use for the set's initiation
  * @param isEnding whether this pod is terminating
@@ -26,6 +27,7 @@ import java.util.stream.Collectors;
 public record HistoryObservation(
     Map<String, LaneState> states,
     History.Recorder self,
+    Optional<String> elected,
     Duty duty,
     Set<String> reporting,
     boolean isForming,
@@ -34,7 +36,7 @@ public record HistoryObservation(
   /** Before the first pass. */
   public static final HistoryObservation NONE =
       new HistoryObservation(
-          Map.of(), History.EMPTY.recorder(), Duty.NONE, Set.of(), true, false, Optional.empty());
+          Map.of(), History.EMPTY.recorder(), Optional.empty(), Duty.NONE, Set.of(), true, false, Optional.empty());
 
   /** A sidecar's part in writing the lanes. */
   public enum Duty {
@@ -69,6 +71,7 @@ public record HistoryObservation(
     return new HistoryObservation(
         seen,
         recorder,
+        PassMarks.elected(snapshot),
         duty(snapshot, seen),
         snapshot.pods().stream().filter(Pod::isPrimary).map(Pod::name).collect(Collectors.toSet()),
         forms && !(pass.decision() instanceof Decision.Refuse),

@@ -27,6 +27,12 @@ public record Mark(
     Instant last,
     int count,
     List<Integer> ids) {
+  /** The text of a {@link Kind#COPY} that begins a time in which the backups are in trouble. */
+  public static final String BACKUP_DELAYED = "Backup is delayed";
+
+  /** The text of the one that ends that time. */
+  public static final String BACKUPS_RESUMED = "Backups resumed";
+
   private static final int MOST_IDS = 16;
 
   /** What kind of thing happened. The names are stored. */
@@ -63,6 +69,16 @@ public record Mark(
   /** This mark with a name that no other occurrence of its kind has. */
   public Mark named(String id) {
     return new Mark(kind, member, warning, what, why, at, last, count, List.of(id.hashCode()));
+  }
+
+  /** Whether one of its last occurrences has this {@linkplain #named name}. */
+  public boolean isNamed(String id) {
+    return ids.contains(id.hashCode());
+  }
+
+  /** Whether it stands for a base backup. Other marks of its kind are about the lack of one. */
+  public boolean isBaseBackup() {
+    return kind == Kind.COPY && !warning && !what.equals(BACKUPS_RESUMED);
   }
 
   /** This mark, as a warning or not. */

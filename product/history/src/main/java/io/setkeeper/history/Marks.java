@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The rules by which marks enter a list: none twice, and a series as one mark with a count. */
 final class Marks {
@@ -27,13 +28,35 @@ final class Marks {
     return List.copyOf(all);
   }
 
+  /**
+   * The further marks, without each end of a delay of the backups that has no beginning. A sidecar
+   * whose pod takes the backups over does not know whether they were delayed.
+   */
+  static List<Mark> withoutNeedlessEnds(List<Mark> known, List<Mark> further) {
+    List<Mark> kept = new ArrayList<>();
+    for (Mark mark : further) {
+      if (!mark.what().equals(Mark.BACKUPS_RESUMED)
+          || isDelayed(Stream.concat(known.stream(), kept.stream()))) {
+        kept.add(mark);
+      }
+    }
+    return List.copyOf(kept);
+  }
+
+  private static boolean isDelayed(Stream<Mark> marks) {
+    return marks
+        .filter(it -> List.of(Mark.BACKUP_DELAYED, Mark.BACKUPS_RESUMED).contains(it.what()))
+        .reduce((one, next) -> next.last().isBefore(one.last()) ? one : next)
+        .filter(Mark::warning)
+        .isPresent();
+  }
+
   private static void add(List<Mark> all, Mark mark) {
     if (all.stream().anyMatch(known -> has(known, mark))) {
       return;
     }
     // Each base backup and each restore test is a point on the bar of the backups.
-    boolean isBackup =
-        !mark.warning() && (mark.kind() == Mark.Kind.COPY || mark.kind() == Mark.Kind.PROOF);
+    boolean isBackup = mark.isBaseBackup() || (!mark.warning() && mark.kind() == Mark.Kind.PROOF);
     List<Mark> series = isBackup ? List.of() : seriesBefore(all, mark);
     if (series.stream().mapToInt(Mark::count).sum() > SINGLE) {
       all.set(all.indexOf(series.getFirst()), series.getFirst().plus(mark));

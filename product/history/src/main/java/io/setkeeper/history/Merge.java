@@ -30,7 +30,8 @@ public record Merge(Optional<History> history, Journal rest) {
     // A time in the future would keep all changes out until it has come.
     History stored = read.until().isAfter(now.plus(SKEW)) ? read.noLaterThan(now) : read;
     UnaryOperator<Instant> clock = time -> now.plus(Duration.between(steady, time));
-    History next = stored.with(journal.own().stream().map(it -> it.retimed(clock)).toList());
+    List<Mark> own = journal.own().stream().map(it -> it.retimed(clock)).toList();
+    History next = stored.with(Marks.withoutNeedlessEnds(stored.marks(), own));
     HistoryObservation sighting = journal.sighting();
     boolean isTurn = journal.takesOverFrom(stored.recorder());
     if (!isTurn || isBehind(sighting, stored, now)) {
@@ -53,6 +54,7 @@ public record Merge(Optional<History> history, Journal rest) {
                 .map(it -> it.retimed(clock))
                 .filter(it -> it.last().isAfter(recent))
                 .toList());
+    next = next.with(unseenElection(journal, stored, steady, clock).stream().toList());
     History.Recorder known = sighting.hasConfig() ? sighting.self() : stored.recorder();
     History.Recorder recorder =
         new History.Recorder(
@@ -65,6 +67,33 @@ public record Merge(Optional<History> history, Journal rest) {
     return new Merge(
         isSame ? Optional.empty() : Optional.of(new History(lanes, next.marks(), now, recorder)),
         new Journal(Optional.empty(), sighting, present, List.of(), List.of(), recorder, false));
+  }
+
+  /**
+   * The election of a term that is later than the stored one. No sidecar has a mark for it if it
+   * was over before their first passes, as when all pods start at once. Its time is when the
+   * primary was first seen.
+   */
+  private static Optional<Mark> unseenElection(
+      Journal journal, History stored, Instant steady, UnaryOperator<Instant> clock) {
+    History.Recorder self = journal.sighting().self();
+    if (!self.replicaSetId().equals(stored.recorder().replicaSetId())
+        || self.term() <= stored.recorder().term()
+        || stored.recorder().term() < 0) {
+      return Optional.empty();
+    }
+    return journal
+        .sighting()
+        .elected()
+        .map(member -> {
+          Instant at =
+              journal.lanes().getOrDefault(member, Lane.EMPTY).changes().stream()
+                  .reduce((_, later) -> later)
+                  .map(Lane.Change::at)
+                  .filter(it -> clock.apply(it).isAfter(stored.until()))
+                  .orElse(steady);
+          return PassMarks.election(clock.apply(at), member, self.replicaSetId(), self.term());
+        });
   }
 
   /**

@@ -104,16 +104,21 @@ public final class PassMarks {
           case Mongod.Unknown unknown -> isSelf && unknown.refused();
           case Mongod.Uninitiated _, Mongod.Removed _ -> isSelf;
         };
-    return elected(own)
+    return elected(snapshot)
         .filter(_ -> isNews)
-        .map(primary ->
-            Mark.of(
-                    at,
-                    Mark.Kind.ELECTION,
-                    MemberStates.name(snapshot, own, primary),
-                    "Elected primary",
-                    "term " + own.term())
-                .named(own.config().replicaSetId().orElse("") + "/" + own.term()));
+        .map(primary -> election(at, primary, own.config().replicaSetId().orElse(""), own.term()));
+  }
+
+  static Mark election(Instant at, String member, String replicaSetId, long term) {
+    return Mark.of(at, Mark.Kind.ELECTION, member, "Elected primary", "term " + term)
+        .named(replicaSetId + "/" + term);
+  }
+
+  /** The name of the primary of the own mongod's term. */
+  static Optional<String> elected(Snapshot snapshot) {
+    return snapshot.ownMongod() instanceof Mongod.InSet own
+        ? elected(own).map(it -> MemberStates.name(snapshot, own, it))
+        : Optional.empty();
   }
 
   /** The primary of a mongod's term. Each new primary writes a config with its term. */

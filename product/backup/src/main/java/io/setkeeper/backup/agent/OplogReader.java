@@ -1,6 +1,8 @@
 package io.setkeeper.backup.agent;
 
 import com.mongodb.MongoException;
+import com.mongodb.MongoSocketException;
+import com.mongodb.MongoTimeoutException;
 import com.mongodb.client.MongoClient;
 import io.setkeeper.backup.agent.ArchiveTrouble.Step;
 import io.setkeeper.backup.disk.DataFiles;
@@ -42,6 +44,9 @@ final class OplogReader implements OplogFeed {
   private final Thread thread = Thread.ofVirtual().name("oplog").unstarted(this::run);
   private volatile boolean isReading;
   private volatile boolean isTight;
+
+  /** Whether the last attempt has failed. Only the reading thread uses it. */
+  private boolean hasFailed;
 
   /**
    * A reader that has not begun.
@@ -98,6 +103,7 @@ final class OplogReader implements OplogFeed {
     try {
       if (!isDuty.getAsBoolean()) {
         isReading = false;
+        hasFailed = false;
         wasOffDuty.set(true);
       } else if (hasRoom()) {
         follow();
@@ -110,9 +116,23 @@ final class OplogReader implements OplogFeed {
       if (!(e instanceof MongoException || e instanceof BackupFailure)) {
         LOG.error("Unexpected error, trying again", e);
       }
-      trouble.has(Step.READING, "The oplog is not archived", FailureReason.of(e));
+      failed(e);
       return AFTER_FAILURE;
     }
+  }
+
+  /** A mongod that stops or starts causes one failure, so only the second in a row is reported. */
+  void failed(RuntimeException e) {
+    if (hasFailed) {
+      boolean isSilent = e instanceof MongoSocketException || e instanceof MongoTimeoutException;
+      trouble.has(
+          Step.READING,
+          "The oplog is not archived",
+          isSilent ? "mongod does not answer" : FailureReason.of(e));
+    } else {
+      LOG.info("Reading the oplog was interrupted, trying again: {}", FailureReason.of(e));
+    }
+    hasFailed = true;
   }
 
   private void follow() throws InterruptedException {
@@ -143,6 +163,7 @@ final class OplogReader implements OplogFeed {
       do {
         readSome(tail);
         isReading = true;
+        hasFailed = false;
         trouble.isOver(Step.READING);
       } while (!tail.hasEnded() && isDuty.getAsBoolean() && isBest.getAsBoolean() && hasRoom());
       if (tail.hasEnded()) {

@@ -54,6 +54,10 @@ public final class HistoryObserver implements ControlLoop.Listener {
   private BackupReport report = BackupReport.NONE;
   private Map<String, Instant> sidecarStarts = Map.of();
   private boolean hasFailed;
+
+  /** Whether this pod's backup process has reported no trouble in the last pass. */
+  private boolean wasBackingUp;
+
   private final Queue<Mark> added = new ConcurrentLinkedQueue<>();
 
   /**
@@ -106,8 +110,14 @@ public final class HistoryObserver implements ControlLoop.Listener {
     List<Mark> common = objectMarks(snapshot, now);
     answered.ifPresent(before -> common.addAll(PassMarks.common(before, step, now)));
     List<Mark> own = new ArrayList<>(PassMarks.own(pass, step, now));
-    BackupReport latest = backups.get().orElse(report);
+    Optional<BackupReport> reported = backups.get();
+    BackupReport latest = reported.orElse(report);
     own.addAll(BackupMarks.between(report, latest));
+    boolean isBackingUp = reported.filter(it -> it.trouble().isEmpty()).isPresent();
+    if (isBackingUp && !wasBackingUp) {
+      own.add(Mark.of(now, Mark.Kind.COPY, "", Mark.BACKUPS_RESUMED, "").named("resumed " + now));
+    }
+    wasBackingUp = isBackingUp;
     while (!added.isEmpty()) {
       own.add(added.remove());
     }
@@ -182,7 +192,7 @@ public final class HistoryObserver implements ControlLoop.Listener {
                       .named("loss " + it.noticed())));
       if (!report.trouble().isEmpty() && !report.trouble().equals(before.trouble())) {
         marks.add(
-            Mark.of(report.at(), Mark.Kind.COPY, "", "Backup is delayed", report.trouble())
+            Mark.of(report.at(), Mark.Kind.COPY, "", Mark.BACKUP_DELAYED, report.trouble())
                 .warning(true));
       }
       return marks;

@@ -13,6 +13,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the sidecars of a set record together. Their clocks are hours apart. */
 class NightTest {
@@ -225,5 +227,31 @@ class NightTest {
 
     assertThat(night.marks())
         .containsExactly("50  Base backup completed", "90  Restore test passed");
+  }
+
+  @Test
+  void anElectionThatWasOverBeforeAnySidecarRanIsRecordedOnce() {
+    night.at(100).sidecar(0).write(true);
+    night.sidecars.clear();
+    night.term = 2;
+    night.at(500).is("SPS").at(502).write();
+    night.sidecars.clear();
+    night.at(900).is("SPS").write();
+
+    assertThat(night.marks()).containsExactly("500 mongo-1 Elected primary");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void aDelayOfTheBackupsEndsInTheSamePodOrInAnother(int pod) {
+    BackupReport report = BackupReport.NONE.withAt(Night.START.plusSeconds(100));
+    night.backups = Optional.of(report);
+    night.at(50).sees(0, "PSS").write();
+    night.backups = Optional.of(report.withTrouble("the bucket is full"));
+    night.at(100).sees(0, "PSS").write();
+    night.backups = Optional.of(report);
+    night.at(200).sees(pod, "PSS").write().at(300).sees(2, "PSS").write();
+
+    assertThat(night.marks()).containsExactly("100  Backup is delayed", "200  Backups resumed");
   }
 }
