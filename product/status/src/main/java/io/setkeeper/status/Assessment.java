@@ -40,11 +40,11 @@ public final class Assessment {
    */
   public static SetStatus of(
       MongoSet set, Snapshot observed, List<PodInfo> pods, Instant now, ToLongFunction<Long> rss) {
-    return of(set, SourceDryRun.ofSet(observed, pods, Policy.of(set.setName()), now), pods, rss);
+    return of(set, SourceDryRun.ofSet(observed, pods, Policy.of(set.setName()), now), pods, now, rss);
   }
 
   /** The same for a decision that is known already. */
-  static SetStatus of(MongoSet set, DryRun dryRun, List<PodInfo> pods, ToLongFunction<Long> rss) {
+  static SetStatus of(MongoSet set, DryRun dryRun, List<PodInfo> pods, Instant now, ToLongFunction<Long> rss) {
     Policy policy = Policy.of(set.setName());
     Snapshot snapshot = dryRun.snapshot();
     Decision decision = dryRun.decision();
@@ -52,15 +52,17 @@ public final class Assessment {
         snapshot.ownMongod() instanceof Mongod.InSet in ? Optional.of(in) : Optional.empty();
     Optional<String> primary = seen.filter(Mongod.InSet::writable).map(_ -> snapshot.self());
     List<SetStatus.MemberStatus> members = seen.map(in -> members(snapshot, in)).orElse(List.of());
-    return new SetStatus(
-        set.setName(),
-        decision instanceof Decision.Converged,
+    List<Issue> issues =
         Stream.concat(
                 conditions(snapshot),
                 seen.stream()
                     .flatMap(in ->
                         issues(snapshot, in, needed(snapshot, in, members), pods, policy).stream()))
-            .toList(),
+            .toList();
+    return new SetStatus(
+        set.setName(),
+        decision instanceof Decision.Converged,
+        issues,
         primary,
         seen.map(in -> in.config().version()),
         members,
@@ -73,7 +75,8 @@ public final class Assessment {
         processes(pods, rss),
         MongodVersion.UNKNOWN,
         List.of(),
-        Optional.empty());
+        Optional.empty())
+        .withHasPlannedChange(PlannedChange.explains(issues, dryRun, pods, now));
   }
 
   /**

@@ -6,6 +6,7 @@ import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.repository.report.ReportText;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -50,6 +51,13 @@ public record BackupStatus(
     return List.copyOf(lines);
   }
 
+  /** The options that a restore needs for a cloud identity, with a space before each. */
+  public String restoreOptions() {
+    return needsAccount
+        ? " --into " + trustedNamespace.orElse("NAMESPACE --service-account NAME")
+        : "";
+  }
+
   /**
    * The state that a report describes.
    *
@@ -65,6 +73,24 @@ public record BackupStatus(
     boolean sharded =
         template.member().filter(it -> it.has("--shardsvr", "--configsvr")).isPresent()
             || primary.filter(Compatibility::sharded).isPresent();
-    return new BackupStatus(report, sharded ? text.ofSharded(set, report) : text.of(set, report));
+    return new BackupStatus(
+        report,
+        sharded && !isUnconfirmed(report, text.now())
+            ? text.ofSharded(set, report)
+            : sentence(set, report, text));
+  }
+
+  /** What can be restored of a replica set. Unconfirmed backups get no promise. */
+  public static String sentence(String set, BackupReport report, ReportText text) {
+    return isUnconfirmed(report, text.now()) ? text.unconfirmed(set, report) : text.of(set, report);
+  }
+
+  /**
+   * Whether it is unknown if the backups still exist. A single failed listing counts only if the
+   * backups are failing, too.
+   */
+  public static boolean isUnconfirmed(BackupReport report, Instant now) {
+    return ReportText.isUnconfirmed(report, now)
+        || (report.isUnreachable() && report.window().isPresent() && !report.trouble().isEmpty());
   }
 }

@@ -120,6 +120,11 @@ public record ClusterStatus(
     return issues().isEmpty();
   }
 
+  /** Whether only {@linkplain SetStatus#isChanging changing} sets keep it from being healthy. */
+  public boolean isChanging() {
+    return !healthy() && issues().size() == needed().filter(it -> it.status().isChanging()).count();
+  }
+
   /** Why it is not healthy, in a few words each. */
   public List<String> issues() {
     return Stream.of(setIssues(), routing.issues().stream(), Problems.impairments(diagnosis))
@@ -240,7 +245,7 @@ public record ClusterStatus(
                     .status()
                     .backup()
                     .map(BackupStatus::report)
-                    .filter(it -> ReportText.isUnconfirmed(it, at))
+                    .filter(it -> BackupStatus.isUnconfirmed(it, at))
                     .map(it -> new ReportText(at, zone).unconfirmed(set.name(), it))
                     .stream())
             .toList();

@@ -11,14 +11,14 @@ import java.util.Optional;
 
 /**
  * The state that is shown for a member. MongoDB reports DOWN for any failed heartbeat, even if the
- * fault is the sender's. Pure.
+ * fault is the sender's, and PRIMARY until it gives up on a dead primary. Pure.
  */
 public final class DisplayedState {
   private DisplayedState() {}
 
   /**
    * The state of a member as the snapshot's own mongod sees it, unless there is reason to doubt its
-   * DOWN.
+   * DOWN or its PRIMARY.
    */
   public static MemberState of(Snapshot snapshot, Member member) {
     if (!(snapshot.ownMongod() instanceof Mongod.InSet observer)) {
@@ -26,6 +26,9 @@ public final class DisplayedState {
     }
     MemberState reported =
         observer.peer(member.id()).map(PeerView::state).orElse(MemberState.UNKNOWN);
+    if (reported == MemberState.PRIMARY && member.id() != observer.selfId()) {
+      return snapshot.pod(member.host()).map(it -> ofPrimary(snapshot, it)).orElse(reported);
+    }
     Optional<Pod> pod = snapshot.pod(member.host()).filter(Pod::running);
     if (reported != MemberState.DOWN || pod.isEmpty()) {
       return reported;
@@ -37,6 +40,16 @@ public final class DisplayedState {
           when !it.refused() && (mayBeCutOff || AccessFailure.kindOf(it).isPresent()) ->
           MemberState.UNKNOWN;
       default -> reported;
+    };
+  }
+
+  /** A mongod that rejects the reader is alive, so the observer's word on it counts. */
+  private static MemberState ofPrimary(Snapshot snapshot, Pod pod) {
+    return switch (snapshot.mongod(pod.name())) {
+      case Mongod.InSet own -> own.state();
+      case Mongod.Unknown it when it.refused() || !pod.running() -> MemberState.DOWN;
+      case Mongod.Unknown it when AccessFailure.kindOf(it).isPresent() -> MemberState.PRIMARY;
+      default -> MemberState.UNKNOWN;
     };
   }
 }

@@ -39,6 +39,7 @@ import java.util.stream.Stream;
  * @param migration empty if the set is not being migrated, and never was
  * @param standby empty if the set has no standby, and is none
  * @param syncs the members that are getting their data, in a set that can seed them
+ * @param hasPlannedChange whether a {@link PlannedChange} accounts for all issues of its members
  */
 @RecordBuilder
 public record SetStatus(
@@ -60,7 +61,8 @@ public record SetStatus(
     Optional<String> cluster,
     Optional<MigrationStatus> migration,
     Optional<StandbyStatus> standby,
-    List<MemberSync> syncs)
+    List<MemberSync> syncs,
+    boolean hasPlannedChange)
     implements SetStatusBuilder.With {
 
   public SetStatus {
@@ -104,7 +106,8 @@ public record SetStatus(
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
-        List.of());
+        List.of(),
+        false);
   }
 
   /** The status of a set of which only the name is known. */
@@ -221,6 +224,11 @@ public record SetStatus(
    */
   public boolean healthy() {
     return whole && issues().isEmpty();
+  }
+
+  /** Whether only a change that needs no person, such as scaling, keeps it from being healthy. */
+  public boolean isChanging() {
+    return hasPlannedChange && !healthy() && problems.isEmpty();
   }
 
   /** Whether the volume of a pod's mongod is full. */

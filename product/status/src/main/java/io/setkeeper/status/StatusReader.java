@@ -188,8 +188,9 @@ public final class StatusReader implements DeploymentReader {
   }
 
   private SetStatus assess(Snapshot snapshot, List<PodInfo> pods) {
-    DryRun run = reader.decide(snapshot, pods, clock.instant());
-    return Assessment.of(set, run, pods, runtime::rssMiB)
+    Instant now = clock.instant();
+    DryRun run = reader.decide(snapshot, pods, now);
+    return Assessment.of(set, run, pods, now, runtime::rssMiB)
         .withStandby(
             StandbyStatus.of(
                 run.snapshot(), run.decision(), new RemedyCommands(runtime, set.namespace())));

@@ -18,6 +18,7 @@ import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.PodInfo;
 import io.setkeeper.status.explain.Snapshots;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -168,5 +169,69 @@ class AssessmentTest {
             PeerView.of(2, MemberState.SECONDARY, true, new OpTime(2, 1000, 1)));
     Mongod own = Snapshots.inSet(2, members(WELL), peers);
     return status(WELL, Map.of("db-0", others, "db-1", others, "db-2", own));
+  }
+
+  @Test
+  void aDeadPrimaryIsDownAlthoughTheOthersHaveNotNoticed() {
+    SetStatus status = afterThePrimary(new Mongod.Unknown("connection refused", true));
+
+    assertThat(status.issues()).containsExactly("db-0 is DOWN");
+    assertThat(status.obstacle())
+        .isEqualTo("Waiting for MongoDB to elect a primary (db-0 was primary, and is DOWN now)");
+  }
+
+  @Test
+  void aSilentPrimaryIsUnknown() {
+    SetStatus status = afterThePrimary(new Mongod.Unknown("no answer", false));
+
+    assertThat(status.issues()).containsExactly("db-0 is UNKNOWN");
+    assertThat(status.obstacle()).startsWith("Waiting for a primary to answer");
+  }
+
+  @Test
+  void aPrimaryThatRejectsTheReaderStaysPrimary() {
+    assertThat(
+            afterThePrimary(new Mongod.Unknown("no", false, AccessFailure.WRONG_CREDENTIALS))
+                .obstacle())
+        .startsWith("db-0 is primary");
+  }
+
+  private static SetStatus afterThePrimary(Mongod first) {
+    return status(
+        WELL,
+        Map.of(
+            "db-0", first,
+            "db-1", mongod(1, members(WELL), MemberState.SECONDARY, 0),
+            "db-2", mongod(2, members(WELL), MemberState.SECONDARY, 0)));
+  }
+
+  @Test
+  void aSetThatGetsAMemberIsChangingUnlessItIsPaused() {
+    for (boolean isPaused : List.of(false, true)) {
+      Snapshot look = Snapshots.of(isPaused, 4, List.of(host(0), host(1), host(2)));
+
+      assertThat(Assessment.of(SET, look, List.of(), NOW, _ -> -1).isChanging())
+          .isEqualTo(!isPaused);
+    }
+  }
+
+  @Test
+  void theInitialSyncOfANewMemberIsAChangeButThatOfAVoterIsNot() {
+    List<Member> members =
+        List.of(Member.voter(0, host(0)), Member.voter(1, host(1)), Member.newcomer(2, host(2)));
+    Third syncing = new Third(MemberState.STARTUP2, 0, 0, 0, 1);
+    Map<String, Mongod> answers = new HashMap<>();
+    IntStream.range(0, 3).forEach(id -> answers.put("db-" + id, mongod(id, members, syncing.state(), 0)));
+
+    assertThat(status(syncing, answers).isChanging()).isTrue();
+    assertThat(status(syncing).isChanging()).isFalse();
+    answers.put("db-2", new Mongod.Unknown("connection refused", true));
+    assertThat(status(syncing, answers).isChanging()).isFalse();
+  }
+
+  @Test
+  void aMemberThatLagsOrIsNoLongerReadyIsNoChange() {
+    assertThat(status(new Third(MemberState.SECONDARY, 170, 170, 0, 2)).isChanging()).isFalse();
+    assertThat(status(new Third(MemberState.SECONDARY, 0, 0, 0, 0)).isChanging()).isFalse();
   }
 }

@@ -97,4 +97,28 @@ class BackupStatusTest {
             new BackupFaults(report, List.of(), 3, Instant.EPOCH).warnings("").getFirst().cause())
         .contains(why);
   }
+
+  @ParameterizedTest
+  @CsvSource({"true, gone, It is unknown whether", "true, '', rs0 can be", "false, full, rs0 can be"})
+  void onlyFailingBackupsWhoseRepositoryIsUnreachableGetNoPromise(
+      boolean isUnreachable, String trouble, String beginning) {
+    BackupReport sent =
+        BackupReport.NONE
+            .withWindows(List.of(new Window(0, 1)))
+            .withTrouble(trouble)
+            .withIsUnreachable(isUnreachable);
+    BackupReport report = BackupReport.parse(sent.json()).orElseThrow();
+
+    assertThat(BackupStatus.sentence("rs0", report, new ReportText(Instant.EPOCH, ZoneOffset.UTC)))
+        .startsWith(beginning);
+  }
+
+  @Test
+  void aRestoreWithACloudIdentityNamesItsNamespace() {
+    BackupStatus status = new BackupStatus(BackupReport.NONE, "");
+
+    assertThat(status.restoreOptions()).isEmpty();
+    assertThat(status.withNeedsAccount(true).withTrustedNamespace(Optional.of("r")).restoreOptions())
+        .isEqualTo(" --into r");
+  }
 }

@@ -279,7 +279,7 @@ class TwoSitesTest {
   private static StatusSnapshot status(Snapshot snapshot) {
     DryRun run = dryRun(snapshot);
     SetStatus status =
-        Assessment.of(Snapshots.set(1), run, PODS, _ -> -1)
+        Assessment.of(Snapshots.set(1), run, PODS, NOW, _ -> -1)
             .withMigration(MigrationStatus.of(snapshot, List.of(), COMMANDS))
             .withStandby(StandbyStatus.of(run.snapshot(), run.decision(), COMMANDS));
     return new StatusSnapshot(1, PODS, Map.of(), status, Optional.empty());

@@ -85,6 +85,7 @@ final class BackupCatalog {
 
   private String lastOwn = "";
   private boolean onDuty;
+  private boolean isUnreachable;
 
   /**
    * An empty catalog.
@@ -111,6 +112,7 @@ final class BackupCatalog {
     backups = read;
     term++;
     seen = Optional.of(Instant.now());
+    isUnreachable = false;
     atTakeover = read.windows();
     current = set;
     failing.clear();
@@ -185,7 +187,16 @@ final class BackupCatalog {
 
   synchronized void wasSeen(Instant now) {
     seen = Optional.of(now);
+    isUnreachable = false;
     report();
+  }
+
+  /** Notes that the repository is missing or can't be listed, until it is seen again. */
+  synchronized void wasMissed() {
+    if (!isUnreachable) {
+      isUnreachable = true;
+      report();
+    }
   }
 
   synchronized Backups backups() {
@@ -194,6 +205,7 @@ final class BackupCatalog {
 
   synchronized void add(OplogSegment segment) {
     backups = backups.plus(segment);
+    isUnreachable = false;
     report();
   }
 
@@ -427,6 +439,7 @@ final class BackupCatalog {
         seen.filter(_ -> !backups.windows().isEmpty()),
         !hasRestoreTest,
         backups.unclear(),
-        heldRetentions);
+        heldRetentions,
+        isUnreachable);
   }
 }

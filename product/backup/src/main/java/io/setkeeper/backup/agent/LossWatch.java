@@ -208,6 +208,7 @@ final class LossWatch {
     try {
       names = store.ids();
     } catch (BackupFailure e) {
+      catalog.wasMissed();
       doubts = 0;
       absences = store.isGone(e) ? absences + 1 : 0;
       if (absences >= LASTING && store.confirmAbsence()) {

@@ -99,6 +99,9 @@ final class SetArchive {
       catalog.add(store.save(set, ready));
     } catch (BackupFailure e) {
       hasFailed = true;
+      if (store.isGone(e)) {
+        catalog.wasMissed();
+      }
       trouble.has(Step.SAVING, EFFECT, String.valueOf(e.getMessage()));
       return false;
     }

@@ -195,6 +195,7 @@ class LossWatchIT {
     Files.move(stored.resolve("config"), directory.resolve("config"));
     assertThat(process.after(4)).isEmpty();
     assertThat(process.catalog.state().seen()).contains(seen);
+    assertThat(process.catalog.state().isUnreachable()).isTrue();
 
     Files.move(stored, directory.resolve("away"));
     assertThat(process.after(2)).isEmpty();

@@ -45,6 +45,7 @@ import org.bson.json.JsonParseException;
  * @param isRestoreTestDisabled whether the user has turned the test off; there is no result then
  * @param unclear the seconds that can be restored only with the ID of a replica set
  * @param heldRetentions the shorter retentions that nobody has acknowledged
+ * @param isUnreachable whether the last attempt to find the repository has failed
  */
 @RecordBuilder
 public record BackupReport(
@@ -66,7 +67,8 @@ public record BackupReport(
     Optional<Instant> seen,
     boolean isRestoreTestDisabled,
     List<UnclearTime> unclear,
-    List<HeldRetention> heldRetentions)
+    List<HeldRetention> heldRetentions,
+    boolean isUnreachable)
     implements BackupReportBuilder.With {
   /** The most windows, and the most earlier sets, in a report: an annotation can't be large. */
   public static final int MOST = 50;
@@ -127,7 +129,8 @@ public record BackupReport(
         Optional.empty(),
         false,
         List.of(),
-        List.of());
+        List.of(),
+        false);
   }
 
   static <T> List<T> last(List<T> all) {
@@ -216,7 +219,8 @@ public record BackupReport(
               json.containsKey("seen") ? Optional.of(time(json, "seen")) : Optional.empty(),
               json.getBoolean("proofDisabled", BsonBoolean.FALSE).getValue(),
               parts(json, "unclear").map(UnclearTime::read).toList(),
-              parts(json, "heldRetentions").map(HeldRetention::read).toList()));
+              parts(json, "heldRetentions").map(HeldRetention::read).toList(),
+              json.getBoolean("unreachable", BsonBoolean.FALSE).getValue()));
     } catch (JsonParseException | BsonInvalidOperationException | DateTimeException none) {
       return Optional.empty();
     }
@@ -267,6 +271,9 @@ public record BackupReport(
                 .append("fault", new BsonString(p.fault()))));
     if (isRestoreTestDisabled) {
       json.append("proofDisabled", BsonBoolean.TRUE);
+    }
+    if (isUnreachable) {
+      json.append("unreachable", BsonBoolean.TRUE);
     }
     if (!earlier.isEmpty()) {
       BsonArray sets = new BsonArray();

@@ -67,7 +67,7 @@ record AdviceRules(List<SetSample> sets, boolean isWhole, Instant since, Instant
     }
     if (!solved.isEmpty()) {
       notes.add(
-          "an index has been created for %d of the slow shapes since".formatted(solved.size()));
+          "%d of the slow shapes got an index after the operations were logged".formatted(solved.size()));
     }
     Waste.undecided(collections, now).ifPresent(notes::add);
     return new Advice(

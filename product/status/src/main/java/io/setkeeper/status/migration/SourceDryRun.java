@@ -2,10 +2,12 @@ package io.setkeeper.status.migration;
 
 import io.setkeeper.core.decision.Decision;
 import io.setkeeper.core.decision.Policy;
+import io.setkeeper.core.decision.Reason;
 import io.setkeeper.core.join.SourceMembers;
 import io.setkeeper.core.join.SourcePrimary;
 import io.setkeeper.core.join.StandbyPromotion;
 import io.setkeeper.core.loop.DryRun;
+import io.setkeeper.core.quorum.MemberNames;
 import io.setkeeper.core.state.Join;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.MemberState;
@@ -13,6 +15,7 @@ import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.remote.cluster.PodInfo;
+import io.setkeeper.status.DisplayedState;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -35,7 +38,7 @@ public final class SourceDryRun {
 
   /** The same as {@link DryRun#ofSet}, also under a primary of the source. */
   public static DryRun ofSet(Snapshot observed, List<PodInfo> pods, Policy policy, Instant now) {
-    DryRun plain = DryRun.ofSet(observed, policy, now);
+    DryRun plain = doubtingPrimary(DryRun.ofSet(observed, policy, now));
     if (observed.join().isEmpty()
         || observed.statefulSet().paused()
         || (plain.snapshot().ownMongod() instanceof Mongod.InSet own && own.writable())) {
@@ -48,6 +51,33 @@ public final class SourceDryRun {
                 it -> SourcePrimary.of(it).orElseThrow().answer().config().version().version()))
         .map(it -> underSourcePrimary(it, pods, policy, now))
         .orElseGet(() -> withoutPrimary(plain, pods));
+  }
+
+  /** A secondary names a lost primary for some seconds more. The reader has asked that one, too. */
+  private static DryRun doubtingPrimary(DryRun run) {
+    Snapshot snapshot = run.snapshot();
+    if (!follows(run.decision())
+        || !(snapshot.ownMongod() instanceof Mongod.InSet own)
+        || own.primary().isEmpty()) {
+      return run;
+    }
+    String name = MemberNames.of(snapshot, own.primary().get());
+    MemberState state = DisplayedState.of(snapshot, own.primary().get());
+    if (state == MemberState.PRIMARY) {
+      return run;
+    }
+    Reason reason =
+        state == MemberState.UNKNOWN
+            ? Reason.of(
+                FOLLOWS,
+                "Waiting for a primary to answer",
+                "%s does not answer, and %s still takes it for the primary"
+                    .formatted(name, snapshot.self()))
+            : Reason.of(
+                FOLLOWS,
+                "Waiting for MongoDB to elect a primary",
+                "%s was primary, and is %s now".formatted(name, state));
+    return with(run, new Decision.Wait(reason), List.of());
   }
 
   /** The pod whose sidecar takes the decision of a dry run with this snapshot. */

@@ -4,6 +4,7 @@ import io.setkeeper.core.sharding.ShardState;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.ShardedCluster;
+import io.setkeeper.status.ClusterStatus;
 import io.setkeeper.status.Routing;
 import io.setkeeper.status.overview.SetRow.Condition;
 import java.time.Instant;
@@ -32,15 +33,21 @@ public record ClusterRow(ClusterSummary summary, List<SetRow> sets) {
   /** Its own condition, or else the worst of its sets. */
   public Condition condition(Instant now) {
     return switch (summary.health()) {
-      case UNHEALTHY -> Condition.UNHEALTHY;
+      case UNHEALTHY ->
+          summary.status(now).filter(ClusterStatus::isChanging).isPresent()
+              ? worstOfSets(now)
+              : Condition.UNHEALTHY;
       case UNKNOWN -> summary.reason().isEmpty() ? Condition.READING : Condition.UNKNOWN;
-      case HEALTHY ->
-          sets.stream()
-              .filter(it -> summary.needs(it.summary()))
-              .map(it -> it.condition(now))
-              .min(Comparator.naturalOrder())
-              .orElse(Condition.HEALTHY);
+      case HEALTHY -> worstOfSets(now);
     };
+  }
+
+  private Condition worstOfSets(Instant now) {
+    return sets.stream()
+        .filter(it -> summary.needs(it.summary()))
+        .map(it -> it.condition(now))
+        .min(Comparator.naturalOrder())
+        .orElse(Condition.HEALTHY);
   }
 
   /** The fields of {@link OverviewJson}, with the condition and the sets. */

@@ -48,6 +48,9 @@ public record SetRow(
     UNKNOWN,
     /** The members have not been asked yet. */
     READING,
+
+    /** Members join or leave as planned, and nothing else is wrong. */
+    CHANGING,
     HEALTHY;
 
     /** The condition of a deployment whose members are healthy. */
@@ -59,6 +62,11 @@ public record SetRow(
         return WARNING;
       }
       return backupFaults.isEmpty() ? HEALTHY : BACKUPS;
+    }
+
+    /** The condition of a deployment that would have this one without its planned change. */
+    public Condition whileChanging() {
+      return this == HEALTHY ? CHANGING : this;
     }
 
     public String label() {
@@ -75,11 +83,18 @@ public record SetRow(
 
   public Condition condition(Instant now) {
     return switch (summary.health()) {
-      case UNHEALTHY -> Condition.UNHEALTHY;
+      case UNHEALTHY -> isChanging() ? ofHealthy(now).whileChanging() : Condition.UNHEALTHY;
       case UNKNOWN -> summary.reason().isEmpty() ? Condition.READING : Condition.UNKNOWN;
-      case HEALTHY ->
-          Condition.ofHealthy(Findings.of(summary.state().orElseThrow()), backupFaults(now, ""));
+      case HEALTHY -> ofHealthy(now);
     };
+  }
+
+  private boolean isChanging() {
+    return summary.state().filter(it -> it.status().isChanging()).isPresent();
+  }
+
+  private Condition ofHealthy(Instant now) {
+    return Condition.ofHealthy(Findings.of(summary.state().orElseThrow()), backupFaults(now, ""));
   }
 
   public Optional<StatusSnapshot> state() {

@@ -253,6 +253,8 @@ class AdviceRulesTest {
 
     index("paid_1_due_-1", "{\"paid\": 1, \"due\": -1}", Duration.ofSeconds(1), 1, 0, 0);
     assertThat(codes()).isEmpty();
+    assertThat(advice().notes())
+        .contains("1 of the slow shapes got an index after the operations were logged");
   }
 
   @Test
