@@ -17,11 +17,12 @@ record ClusterConcerns(ClusterStatus status) {
     if (status.needed().anyMatch(ClusterSet::lacksCredentials)) {
       return Condition.UNKNOWN;
     }
-    if (!status.healthy()) {
+    if (!status.healthy() && !status.isChanging()) {
       return Condition.UNHEALTHY;
     }
     Findings findings = Findings.of(status);
-    return Condition.ofHealthy(findings, findings.backups());
+    Condition condition = Condition.ofHealthy(findings, findings.backups());
+    return status.isChanging() ? condition.whileChanging() : condition;
   }
 
   /** What is wrong now. */
@@ -45,6 +46,7 @@ record ClusterConcerns(ClusterStatus status) {
         .filter(it ->
             !it.status().healthy()
                 && !it.status().onlySeeds()
+                && !it.status().isChanging()
                 && it.status().problems().isEmpty()
                 && !named.contains("statefulset/" + it.name()))
         .map(it ->

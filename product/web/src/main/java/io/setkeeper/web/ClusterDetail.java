@@ -20,6 +20,7 @@ import io.setkeeper.status.SetStatus;
 import io.setkeeper.status.ShardStatus;
 import io.setkeeper.status.history.HistoryJson;
 import io.setkeeper.status.history.SetHistory;
+import io.setkeeper.status.overview.SetRow.Condition;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,7 +74,7 @@ public record ClusterDetail(
   }
 
   private static ObjectNode set(ClusterSet set) {
-    ObjectNode json = Json.object().put("statefulSet", set.name()).put("condition", set.health());
+    ObjectNode json = Json.object().put("statefulSet", set.name()).put("condition", set.status().isChanging() ? Condition.CHANGING.label() : set.health());
     ArrayNode members = json.putArray("members");
     for (PodInfo pod : set.state().pods()) {
       String state =
@@ -106,7 +107,12 @@ public record ClusterDetail(
                 "")
             .withEarlier(own.earlier())
             .withPeriod(own.period());
-    ObjectNode json = new RestorableTime(common, history.marks(), status.at()).json();
+    List<BackupStatus> all = status.needed().flatMap(it -> it.status().backup().stream()).toList();
+    boolean isConfirmed = all.stream().noneMatch(it -> BackupStatus.isUnconfirmed(it.report(), status.at()));
+    String options = all.stream().map(BackupStatus::restoreOptions).findFirst().orElse("");
+    ObjectNode json =
+        new RestorableTime(common, history.marks(), status.at(), isConfirmed)
+            .json(status.routing().command("restore") + options);
     json.putArray("lines").add(sentence);
     return json;
   }

@@ -65,6 +65,7 @@ record Concerns(SetDetail detail) {
             && !status.healthy()
             && !status.isCutOff()
             && !status.onlySeeds()
+            && !status.isChanging()
             && !isExplainedElsewhere(members)
         ? Stream.of(unhealthy(members.state(), "", detail.command("explain")))
         : Stream.empty();
@@ -72,9 +73,13 @@ record Concerns(SetDetail detail) {
 
   /** The problem of a set whose objects show no cause. The prefix names it if no member does. */
   static Diagnostic unhealthy(StatusSnapshot state, String prefix, String explain) {
-    List<String> issues = new Symptoms(state).issues();
+    SetStatus status = state.status();
+    List<String> issues = new ArrayList<>(new Symptoms(state).issues());
+    if (!issues.isEmpty() && status.primaryName().isEmpty() && status.standby().isEmpty()) {
+      issues.addFirst(prefix + status.keeper().decision());
+    }
     return StatusCode.UNHEALTHY.error(
-        issues.isEmpty() ? prefix + state.status().keeper().decision() : String.join("\n", issues),
+        issues.isEmpty() ? prefix + status.keeper().decision() : String.join("\n", issues),
         "If this persists, check the state of each member: " + explain);
   }
 

@@ -6,18 +6,21 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.remote.CommandException;
+import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.remote.cluster.SavedStatefulSet;
 import io.setkeeper.remote.cluster.ShardedCluster;
+import io.setkeeper.repository.log.LogQuery;
 import io.setkeeper.restore.DeploymentInventory;
 import io.setkeeper.status.ClusterStatus;
 import io.setkeeper.status.ClusterStatusReader;
 import io.setkeeper.status.StatusReader;
 import io.setkeeper.status.StatusSnapshot;
-import io.setkeeper.status.advise.Advice;
 import io.setkeeper.status.advise.AdviceReader;
+import io.setkeeper.status.backup.log.BackupLog;
+import io.setkeeper.status.backup.log.EventFilter;
 import io.setkeeper.status.explain.SetExplanation;
 import io.setkeeper.status.history.DeploymentHistory;
 import io.setkeeper.status.history.SetHistory;
@@ -30,12 +33,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The reader of a deployment that is open in the web UI. Used by one thread. */
 final class DetailReader implements Feeds.Source<ObjectNode> {
+  private static final int SMALLEST_BURST = 10;
+
   private final Site site;
   private final Query.Name name;
   private final LoadRates load = new LoadRates();
@@ -96,8 +103,26 @@ final class DetailReader implements Feeds.Source<ObjectNode> {
   }
 
   /** Reads the advice, with connections of its own. */
-  Advice advise(Instant since) {
-    return site.with(at -> AdviceReader.read(deployment(at), at::access, since));
+  ObjectNode advise(Instant since) {
+    return AnalysisJson.advice(site.with(at -> AdviceReader.read(deployment(at), at::access, since)));
+  }
+
+  /** Searches the oplog in the backups, as {@code setkeeper backup log} does by default. */
+  ObjectNode findAccidents(Instant since) {
+    List<String> warnings = new CopyOnWriteArrayList<>();
+    EventFilter filter = new EventFilter(new LogQuery(since, SMALLEST_BURST), Optional.empty(), false);
+    JsonNode log =
+        site.with(at -> search(BackupLog.of(deployment(at), filter, Environment.ofProcess(), warnings::add)));
+    return AnalysisJson.accidents(log, warnings, Instant.now());
+  }
+
+  private static JsonNode search(BackupLog log) {
+    try {
+      return log.json();
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw new CancellationException();
+    }
   }
 
   private MongoDeployment deployment(Overview at) {

@@ -102,8 +102,10 @@ final class RequestHandler extends Handler.Abstract {
 
   private static Answer json(int status, JsonNode body) {
     JsonNode shown = Redaction.of(body, Optional.empty());
-    if (shown instanceof ObjectNode fields && body.has(AdviceRuns.FIELD)) {
-      fields.set(AdviceRuns.FIELD, body.get(AdviceRuns.FIELD));
+    for (Analyses.Kind kind : Analyses.Kind.values()) {
+      if (shown instanceof ObjectNode fields && body.has(kind.field())) {
+        fields.set(kind.field(), body.get(kind.field()));
+      }
     }
     return new Answer(status, "application/json", shown.toString());
   }

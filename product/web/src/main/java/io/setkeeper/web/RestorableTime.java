@@ -7,9 +7,10 @@ import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.repository.report.ReportText;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -19,8 +20,15 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param marks the set's history; the report has only the last base backup and the last restore
  *     test
+ * @param isConfirmed false if it is unknown whether the backups still exist
  */
-record RestorableTime(BackupReport report, List<Mark> marks, Instant now) {
+record RestorableTime(BackupReport report, List<Mark> marks, Instant now, boolean isConfirmed) {
+  /** The history has the API server's time, and the report that of a node. */
+  private static final long CLOCK_SKEW_SECONDS = 30;
+
+  /** A base backup or a restore test. */
+  private record Point(Instant at, boolean hasFailed) {}
+
   /** The seconds that should be restorable and are not. What has expired is no gap. */
   List<Window> gaps() {
     long keptFrom = report.period().map(now::minus).orElse(Instant.EPOCH).getEpochSecond();
@@ -59,35 +67,51 @@ record RestorableTime(BackupReport report, List<Mark> marks, Instant now) {
   ObjectNode json() {
     ObjectNode json = Json.object().put("from", from()).put("to", now.getEpochSecond());
     ArrayNode periods = json.putArray("stretches");
-    report.windows().forEach(it -> put(periods, "restorable", it));
+    report.windows().forEach(it -> put(periods, isConfirmed ? "restorable" : "unknown", it));
     gaps().forEach(it -> put(periods, "gap", it));
-    Map<Long, Boolean> copies = failedBySecond(Mark.Kind.COPY);
-    report.copied().ifPresent(at -> copies.put(at.getEpochSecond(), false));
-    put(json.putArray("copies"), copies);
-    Map<Long, Boolean> restoreTests = failedBySecond(Mark.Kind.PROOF);
-    report
-        .restoreTest()
-        .ifPresent(it -> restoreTests.put(it.ended().getEpochSecond(), !it.fault().isEmpty()));
-    put(json.putArray("proofs"), restoreTests);
+    json.set("copies", points(Mark::isBaseBackup, report.copied().map(at -> new Point(at, false))));
+    return json.set(
+        "proofs",
+        points(
+            it -> it.kind() == Mark.Kind.PROOF,
+            report.restoreTest().map(it -> new Point(it.ended(), !it.fault().isEmpty()))));
+  }
+
+  /**
+   * The same with the command that restores a time, which lacks only that time.
+   *
+   * @param command the command without {@code --to}
+   */
+  ObjectNode json(String command) {
+    ObjectNode json = json();
+    if (report.isNone() || !report.windowsOfBoth().isEmpty()) {
+      ArrayNode windows = json.putObject("restore").put("command", command).putArray("windows");
+      report.windowsOfBoth().forEach(it -> windows.addObject().put("from", it.from()).put("to", it.to()));
+    }
     return json;
   }
 
-  private Map<Long, Boolean> failedBySecond(Mark.Kind kind) {
-    Map<Long, Boolean> failed = new TreeMap<>();
-    for (Mark mark : marks) {
-      // A warning about a base backup says that there is none.
-      if (mark.kind() == kind && !(kind == Mark.Kind.COPY && mark.warning())) {
-        Stream.of(mark.at(), mark.last())
-            .map(Instant::getEpochSecond)
-            .filter(it -> it >= from())
-            .forEach(it -> failed.put(it, mark.warning()));
-      }
-    }
-    return failed;
+  /** The sidecar names a mark after its reported time, so the last one is not counted twice. */
+  private ArrayNode points(Predicate<Mark> isWanted, Optional<Point> last) {
+    long from = from();
+    Stream<Point> earlier =
+        marks.stream()
+            .filter(isWanted)
+            .flatMap(mark ->
+                Stream.of(mark.at(), mark.last())
+                    .distinct()
+                    .filter(at -> !(at.equals(mark.last()) && last.filter(it -> isOf(mark, it)).isPresent()))
+                    .map(at -> new Point(at, mark.warning())))
+            .filter(it -> it.at().getEpochSecond() >= from - CLOCK_SKEW_SECONDS);
+    ArrayNode json = Json.array();
+    Stream.concat(earlier, last.stream())
+        .sorted(Comparator.comparing(Point::at))
+        .forEach(it -> json.addObject().put("at", it.at().getEpochSecond()).put("failed", it.hasFailed()));
+    return json;
   }
 
-  private static void put(ArrayNode json, Map<Long, Boolean> failedBySecond) {
-    failedBySecond.forEach((at, failed) -> json.addObject().put("at", at).put("failed", failed));
+  private static boolean isOf(Mark mark, Point point) {
+    return mark.isNamed(point.at().toString()) || mark.last().equals(point.at());
   }
 
   private static void put(ArrayNode json, String state, Window window) {

@@ -103,12 +103,18 @@ public record SetDetail(
   private ObjectNode backups() {
     Optional<BackupReport> report = row.summary().backups();
     ReportText text = new ReportText(at, ZoneId.systemDefault());
+    Optional<BackupStatus> status = members.flatMap(it -> it.state().status().backup());
+    BackupReport known = status.map(BackupStatus::report).or(() -> report).orElse(BackupReport.NONE);
+    RestorableTime time =
+        new RestorableTime(known, history.marks(), at, !BackupStatus.isUnconfirmed(known, at));
+    // A part of a sharded cluster is restored only with its cluster.
     ObjectNode json =
-        new RestorableTime(report.orElse(BackupReport.NONE), history.marks(), at).json();
-    members
-        .flatMap(it -> it.state().status().backup())
+        cluster().isPresent()
+            ? time.json()
+            : time.json(command("restore") + status.map(BackupStatus::restoreOptions).orElse(""));
+    status
         .map(BackupStatus::lines)
-        .or(() -> report.map(it -> List.of(text.of(set().setName(), it))))
+        .or(() -> report.map(it -> List.of(BackupStatus.sentence(set().setName(), it, text))))
         .orElse(List.of("The pods can't be read, so the state of the backups is not known."))
         .forEach(json.putArray("lines")::add);
     return json;

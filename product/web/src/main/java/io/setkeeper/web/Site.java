@@ -119,6 +119,6 @@ public final class Site implements AutoCloseable {
     /** How long the connections to a set stay open after the last look. */
     static final Duration IDLE = Duration.ofSeconds(20);
 
-    static final Duration LONGEST_ADVICE = Duration.ofMinutes(2);
+    static final Duration LONGEST_ANALYSIS = Duration.ofMinutes(2);
   }
 }

@@ -29,16 +29,22 @@ public final class WebApi implements AutoCloseable {
       SetList list,
       Feeds<Query.Name, ObjectNode> details,
       Feeds<Query.Name, ObjectNode> clusters,
-      AdviceRuns advice) {
+      Analyses advice,
+      Analyses accidents) {
     Shown(Site site, Site.Pace pace) {
       this(
           site,
           new SetList(site, pace),
           new Feeds<>(pace.detail(), Site.Pace.IDLE, name -> new DetailReader(site, name)),
           new Feeds<>(pace.list(), Site.Pace.IDLE, name -> new DetailReader(site, name)),
-          new AdviceRuns(
+          new Analyses(
+              Analyses.Kind.ADVICE,
               (name, since) -> new DetailReader(site, name).advise(since),
-              Site.Pace.LONGEST_ADVICE));
+              Site.Pace.LONGEST_ANALYSIS),
+          new Analyses(
+              Analyses.Kind.ACCIDENTS,
+              (name, since) -> new DetailReader(site, name).findAccidents(since),
+              Site.Pace.LONGEST_ANALYSIS));
     }
   }
 
@@ -67,7 +73,8 @@ public final class WebApi implements AutoCloseable {
         "GET api/set", query -> detail(runtime(query).details().look(query.deployment(false))));
     routes.put(
         "GET api/cluster", query -> detail(runtime(query).clusters().look(query.deployment(true))));
-    routes.put("GET api/advice", this::advice);
+    routes.put("GET api/advice", query -> analysis(runtime(query).advice(), query));
+    routes.put("GET api/accidents", query -> analysis(runtime(query).accidents(), query));
     playground.ifPresent(it -> {
       routes.put("GET api/playground", query -> it.state(query.statefulSet(), Instant.now()));
       routes.put("POST api/playground", query -> Json.object().put("outcome", it.act(query)));
@@ -80,9 +87,9 @@ public final class WebApi implements AutoCloseable {
     return json().sets(names(), chosen.stream().map(it -> it.list().look()).toList());
   }
 
-  private JsonNode advice(Query query) {
+  private static JsonNode analysis(Analyses analyses, Query query) {
     Query.Name name = query.deployment(query.get("of").equals("cluster"));
-    return runtime(query).advice().look(name, query.find("since"));
+    return analyses.look(name, query.find("since"));
   }
 
   private JsonNode detail(Feeds.Latest<ObjectNode> latest) {
@@ -113,6 +120,7 @@ public final class WebApi implements AutoCloseable {
     playground.ifPresent(Playground::close);
     for (Shown runtime : runtimes) {
       runtime.advice().close();
+      runtime.accidents().close();
       runtime.details().close();
       runtime.clusters().close();
       runtime.list().close();

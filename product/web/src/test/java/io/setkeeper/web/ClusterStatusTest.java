@@ -182,4 +182,15 @@ class ClusterStatusTest {
     cluster.part("orders-shard-0").with(StatusCode.STOPPED.error("it is stopped", "Start it"));
     assertThat(cluster.status().isSuspended()).isTrue();
   }
+
+  @Test
+  void aClusterWhoseShardIsScaledIsInProgressUnlessSomethingElseFails() {
+    cluster.part("orders-shard-1").scalingDown();
+
+    assertThat(cluster.detail().findValuesAsString("condition"))
+        .containsExactly("changing", "healthy", "healthy", "changing", "healthy");
+    assertThat(cluster.row().json(MadeUpSet.NOW).path("condition").asString()).isEqualTo("changing");
+    cluster.down("orders-shard-0", 2);
+    assertHealth("unhealthy");
+  }
 }

@@ -23,6 +23,9 @@ final class MadeUpPast {
   static final BackupReport WITH_GAPS =
       report("shop.orders differs", window(150, 96), window(78, 36), window(30, 0));
 
+  static final BackupReport UNREACHABLE =
+      VERIFIED.withTrouble("the repository does not exist").withIsUnreachable(true);
+
   private MadeUpPast() {}
 
   private static Instant ago(double hours) {

@@ -3,6 +3,7 @@ package io.setkeeper.web;
 import io.setkeeper.core.backup.SeedReport;
 import io.setkeeper.core.decision.Policy;
 import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.core.keys.Labels;
 import io.setkeeper.core.loop.DryRun;
 import io.setkeeper.core.state.AccessFailure;
 import io.setkeeper.core.state.AnnotationSpec;
@@ -84,6 +85,7 @@ public final class MadeUpSet {
   private List<Member> standby = List.of();
   private Optional<BackupReport> backups = Optional.of(MadeUpPast.VERIFIED);
   private Optional<Diagnostic> unreadable = Optional.empty();
+  private int leaving;
 
   private final Map<Integer, Mongod.Unknown> failures = new HashMap<>();
 
@@ -132,6 +134,17 @@ public final class MadeUpSet {
             new MemberSync(
                 name + "-" + member, new SeedReport(SeedReport.Phase.RUNNING, progress)));
     return with(member, MemberState.DOWN);
+  }
+
+  /** The StatefulSet was scaled down by one, and its last member has not left yet. */
+  MadeUpSet scalingDown() {
+    leaving = 1;
+    return this;
+  }
+
+  MadeUpSet partOf(String cluster) {
+    Json.with(statefulSet, "metadata", "labels").put(Labels.CLUSTER, cluster);
+    return this;
   }
 
   MadeUpSet annotated(String key, String value) {
@@ -292,7 +305,7 @@ public final class MadeUpSet {
         new StatefulSetView.Known(
             namespace,
             name,
-            states.size(),
+            states.size() - leaving,
             0,
             false,
             true,

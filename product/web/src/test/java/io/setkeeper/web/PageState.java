@@ -106,6 +106,22 @@ public record PageState(String name, String selector, String text, ObjectNode an
         new PageState("50-sets", ".heading", "50 sets in prod · 3 need attention", sets(prod(50))));
   }
 
+  /** The states that differ from one of {@link #all} only in a detail. */
+  public static List<PageState> variants() {
+    return List.of(
+        new PageState("no-primary", ".title", "No primary", set(orders(3).with(1, MemberState.DOWN))),
+        new PageState("scaling", ".title", "In progress", set(orders(4).scalingDown())),
+        new PageState(
+            "unconfirmed-backups",
+            "#backups .legend",
+            "Unconfirmed",
+            set(orders(3).with(Optional.of(MadeUpPast.UNREACHABLE)))));
+  }
+
+  public static PageState named(String name) {
+    return Stream.concat(all().stream(), variants().stream()).filter(it -> it.name().equals(name)).findFirst().orElseThrow();
+  }
+
   private static OperationProgress switchingTls() {
     List<StepReason> steps =
         Stream.of("allowTLS", "preferTLS", "requireTLS")

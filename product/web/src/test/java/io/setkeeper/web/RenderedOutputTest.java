@@ -115,7 +115,7 @@ class RenderedOutputTest {
       })
   void theResponseForTheWebUiIsUnchanged(String name) {
     PageState state =
-        PageState.all().stream().filter(it -> it.name().equals(name)).findFirst().orElseThrow();
+        PageState.named(name);
     ExpectedFile.check("rendered/web-" + name + ".json", state.answer().toPrettyString() + "\n");
   }
 }

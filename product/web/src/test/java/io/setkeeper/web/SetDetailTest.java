@@ -143,4 +143,40 @@ class SetDetailTest {
     assertThat(set.detail().path("problems")).isEmpty();
     assertThat(set.row().condition(MadeUpSet.NOW)).isEqualTo(SetRow.Condition.WARNING);
   }
+
+  @Test
+  void aSetThatIsScaledIsInProgressUnlessAnotherMemberFails() {
+    MadeUpSet set = PageState.orders(5).scalingDown().with(4, MemberState.DOWN);
+
+    assertThat(set.row().condition(MadeUpSet.NOW)).isEqualTo(SetRow.Condition.CHANGING);
+    assertThat(set.detail().path("needsAttention").asBoolean()).isFalse();
+    assertThat(set.detail().path("problems")).isEmpty();
+    assertThat(set.with(0, MemberState.DOWN).row().condition(MadeUpSet.NOW))
+        .isEqualTo(SetRow.Condition.UNHEALTHY);
+  }
+
+  @Test
+  void theLackOfAPrimaryIsTheFirstProblem() {
+    assertThat(PageState.orders(3).with(1, MemberState.DOWN).detail().at("/problems/0/cause").asString())
+        .startsWith("Waiting for MongoDB to elect a primary")
+        .contains("orders-1 is DOWN");
+  }
+
+  @Test
+  void aMissingRepositoryGetsNoPromiseAndNoRecoveryWindow() {
+    JsonNode backups =
+        PageState.orders(3).with(Optional.of(MadeUpPast.UNREACHABLE)).detail().path("backups");
+
+    assertThat(backups.at("/lines/0").asString()).startsWith("It is unknown whether");
+    assertThat(backups.findValuesAsString("state")).containsExactly("unknown");
+  }
+
+  @Test
+  void theRestoreCommandNamesTheSetButNotAPartOfAShardedCluster() {
+    assertThat(PageState.orders(3).detail().at("/backups/restore/command").asString())
+        .isEqualTo("setkeeper restore statefulset/orders -n shop --context prod");
+    assertThat(PageState.orders(3).partOf("shop").detail().path("backups").has("restore")).isFalse();
+    assertThat(new MadeUpCluster().detail().at("/backups/restore/command").asString())
+        .isEqualTo("setkeeper restore cluster/orders -n shop");
+  }
 }

@@ -183,6 +183,18 @@ class WebServerTest {
   }
 
   @Test
+  void accidentsAreSearchedOnlyOnRequestAndForAnOfferedPeriod() throws IOException {
+    String accidents = "api/accidents?place=prod&namespace=shop&name=gone&of=set";
+
+    assertThat(send("GET", accidents, LOCAL)).endsWith("{\"isReading\":false}");
+    assertThat(send("GET", accidents + "&since=15m", LOCAL))
+        .contains(" 400 ", "setkeeper backup log --since");
+    assertThat(cluster.requests()).isEmpty();
+    assertThat(send("GET", accidents + "&since=7d", LOCAL)).contains(" 200 ");
+    assertThat(awaitAnswer(accidents, "failure")).contains("no StatefulSet 'gone'");
+  }
+
+  @Test
   void aPortInUseIsRefused() {
     assertThatThrownBy(() -> WebServer.start(server.address().getPort(), Map.of()))
         .isInstanceOf(CommandException.class)

@@ -2,10 +2,11 @@
 import { poll } from './lib/api.js';
 import { mount, redraw } from './lib/dom.js';
 import { currentRoute, linkToEntry } from './lib/route.js';
-import { fetchAdvice } from './views/advice.js';
+import { fetchAnalysis } from './views/analysis.js';
 import { clusterView } from './views/cluster.js';
 import { frame } from './views/frame.js';
 import { withPoint } from './views/load.js';
+import { isLive } from './views/parts.js';
 import { setView } from './views/set.js';
 import { isRead, setsView } from './views/sets.js';
 
@@ -19,7 +20,7 @@ function follow() {
   state = { route: currentRoute(), connection: 'live', choices: {}, load: [], signal: polls.signal };
   const { view, query } = state.route;
   poll(view, query, 700, polls.signal, { sets: receiveSets, set: receiveSet, cluster: receive }[view], lose);
-  if (view !== 'sets') fetchAdvice(state);
+  if (view !== 'sets') ['advice', 'accidents'].forEach(kind => fetchAnalysis(state, kind));
   redraw();
 }
 
@@ -48,7 +49,9 @@ function lose(failure) {
 }
 
 function update(changes) {
+  const wasLive = isLive(state);
   Object.assign(state, changes);
+  if (isLive(state) !== wasLive) delete state.choices.outcome; // it was about the sandbox as it was before
   redraw();
 }
 

@@ -33,6 +33,8 @@ import tools.jackson.databind.node.ObjectNode;
  * reverts their timeouts.
  */
 public final class SandboxPlayground implements WebApi.Playground {
+  private static final int MOST_MEMBERS = 50;
+
   private final StateDirectory directory;
   private final Site sandbox;
   private final Map<Ref, Faults> faults = new ConcurrentHashMap<>();
@@ -111,7 +113,8 @@ public final class SandboxPlayground implements WebApi.Playground {
               .formatted(apply(pods::restart, query));
       case "cut-off" -> cutOff(at, set, pods, query);
       case "reconnect" -> "Reconnected %s. It catches up.".formatted(apply(pods::thaw, query));
-      case "scale" -> scale(at, set, query.get("replicas"));
+      case "add-pod" -> scale(at, set, set.replicas() + 1);
+      case "remove-pod" -> scale(at, set, set.replicas() - 1);
       case "start-writer" -> {
         ProcessHandle server = ServerProcess.require(directory).process();
         writers.computeIfAbsent(set.ref(), _ -> LatencyWriter.start(uri(at, set), server));
@@ -144,13 +147,13 @@ public final class SandboxPlayground implements WebApi.Playground {
     return pod;
   }
 
-  private static String scale(Overview at, MongoSet set, String replicas) {
-    if (!replicas.matches("[1-9]|[1-4][0-9]|50")) {
+  private static String scale(Overview at, MongoSet set, int replicas) {
+    if (replicas < 1 || replicas > MOST_MEMBERS) {
       throw new CommandException(
           "A replica set has 1 to 50 members, not " + replicas, "Choose a number in that range");
     }
-    at.kube().scale(set.ref(), Integer.parseInt(replicas));
-    return "Scaled to %s. The members follow the pods.".formatted(replicas);
+    at.kube().scale(set.ref(), replicas);
+    return "Scaled to %d. The members follow the pods.".formatted(replicas);
   }
 
   private static String uri(Overview at, MongoSet set) {

@@ -28,12 +28,11 @@ import org.openqa.selenium.logging.LogType;
 final class Browser implements AutoCloseable {
   static final int WIDE = 1280;
   static final int NARROW = 400;
+  static final int HEIGHT = 640;
 
   /** The directory for screenshots. Without it, none are taken. */
   private static final Optional<Path> SHOTS =
       Optional.ofNullable(System.getProperty("page.shots")).map(Path::of);
-
-  private static final int HEIGHT = 640;
 
   private final ChromeDriver driver;
 
@@ -139,6 +138,35 @@ final class Browser implements AutoCloseable {
         "Emulation.setDeviceMetricsOverride",
         Map.of("width", width, "height", HEIGHT, "deviceScaleFactor", density, "mobile", false));
     awaitFrame();
+  }
+
+  void useTimeZone(String zone) {
+    driver.executeCdpCommand("Emulation.setTimezoneOverride", Map.of("timezoneId", zone));
+  }
+
+  void reload() {
+    driver.navigate().refresh();
+  }
+
+  /** Enters a value as a picker does, whose keys depend on the locale. */
+  void enter(String selector, String value) {
+    run(
+        "arguments[0].value = arguments[1]; arguments[0].dispatchEvent(new Event('input'))",
+        find(selector),
+        value);
+  }
+
+  /** Starts to record the texts that the elements of a selector have from now on. */
+  void record(String selector) {
+    run(
+        "const selector = arguments[0]; window.recorded = new Set(); new MutationObserver(() =>"
+            + " document.querySelectorAll(selector).forEach(it => recorded.add(it.textContent)))"
+            + ".observe(document.body, {subtree: true, childList: true, characterData: true})",
+        selector);
+  }
+
+  List<String> recorded() {
+    return ((List<?>) run("return [...recorded]")).stream().map(String::valueOf).toList();
   }
 
   private void awaitFrame() {

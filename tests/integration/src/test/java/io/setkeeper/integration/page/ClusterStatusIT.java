@@ -102,14 +102,14 @@ class ClusterStatusIT {
       browser.awaitText(".title", "shopHealthy");
       browser.find("#shards a").click();
       browser.awaitText("#connection", "setkeeper uri cluster/shop");
-      browser.shoot("sandbox-shard", "#connection");
+      browser.shoot("sandbox-shard", "main > :last-child");
       browser.find("nav a").click();
       browser.awaitText("tbody tr", "sharded clusterHealthy4 of 4");
       browser.find("tbody a").click();
 
       remove("shop-shard-1");
       browser.awaitText("#problems", "shard/shop-shard-1: the cluster lists it");
-      browser.shoot("sandbox-sharded", "#connection");
+      browser.shoot("sandbox-sharded", "main > :last-child");
       assertThat(browser.errors()).isEmpty();
     }
   }

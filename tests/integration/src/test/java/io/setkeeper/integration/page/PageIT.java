@@ -113,8 +113,13 @@ class PageIT {
   @Test
   @Tag("long")
   void theButtonsScaleTheSet() {
+    browser.record(".title .badge");
     browser.press("Add a pod");
-    browser.awaitText(".member.secondary", "mongo-3");
+    browser.press("Add a pod");
+    browser.awaitText("#members header", "5 of 5 voters healthy");
+    browser.awaitText(".title", "Healthy");
+    assertThat(browser.recorded()).containsOnly("Healthy", "In progress");
+    browser.press("Remove a pod");
     browser.press("Remove a pod");
     browser.until(() -> assertThat(browser.texts(".member")).hasSize(3));
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.setkeeper.core.vitals.DiskUse;
 import io.setkeeper.core.vitals.OplogWindow;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.remote.CommandException;
 import io.setkeeper.server.control.LatencyWriter;
 import io.setkeeper.server.control.SandboxPlayground;
 import io.setkeeper.status.problem.StatusCode;
@@ -13,7 +14,7 @@ import io.setkeeper.status.vitals.MemberVitals;
 import io.setkeeper.status.vitals.SetVitals;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
-import io.setkeeper.web.AdviceRuns;
+import io.setkeeper.web.AnalysisJson;
 import io.setkeeper.web.MadeUpAdvice;
 import io.setkeeper.web.MadeUpSet;
 import io.setkeeper.web.PageState;
@@ -30,10 +31,12 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.openqa.selenium.Keys;
+import org.openqa.selenium.Rectangle;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -42,6 +45,15 @@ import tools.jackson.databind.node.ObjectNode;
  */
 @Needs({Need.CHROMIUM, Need.CHROMEDRIVER})
 class PageStatesIT {
+  /** A script that returns the texts whose ends are hidden, without an ellipsis as a cue. */
+  private static final String CUT_OFF =
+      """
+      return [...document.querySelectorAll('main :is(code, pre, small, strong, p, h1, .steps)')]
+        .filter(it => getComputedStyle(it).overflow !== 'visible' && getComputedStyle(it).textOverflow !== 'ellipsis')
+        .filter(it => it.scrollHeight > it.clientHeight + 1 || it.scrollWidth > it.clientWidth + 1)
+        .map(it => it.textContent)
+      """;
+
   private static Browser browser;
 
   private volatile ObjectNode answer = Json.object();
@@ -49,8 +61,9 @@ class PageStatesIT {
   /** The answer for a set, if it differs from that for the list. */
   private volatile Optional<ObjectNode> detail = Optional.empty();
 
-  private volatile ObjectNode advice = Json.object();
+  private volatile ObjectNode analysis = Json.object();
   private final List<String> periods = new CopyOnWriteArrayList<>();
+  private final List<String> actions = new CopyOnWriteArrayList<>();
   private final WebServer server =
       WebServer.start(
           0,
@@ -62,9 +75,13 @@ class PageStatesIT {
               "GET api/cluster",
               _ -> answer,
               "GET api/advice",
-              this::advice,
+              this::analysis,
+              "GET api/accidents",
+              this::analysis,
+              "POST api/playground",
+              this::act,
               "GET api/playground",
-              _ -> playground()));
+              _ -> actions.contains("stop-writer") ? idlePlayground() : playground()));
 
   @BeforeAll
   static void startBrowser() {
@@ -79,12 +96,18 @@ class PageStatesIT {
   @AfterEach
   void noScriptHasFailed() {
     server.close();
+    browser.useTimeZone("");
     assertThat(browser.errors()).isEmpty();
   }
 
-  private ObjectNode advice(Query query) {
+  private ObjectNode act(Query query) {
+    actions.add(query.get("action"));
+    return Json.object().put("outcome", "Did " + query.get("action"));
+  }
+
+  private ObjectNode analysis(Query query) {
     query.find("since").ifPresent(periods::add);
-    return periods.isEmpty() ? Json.object() : advice;
+    return periods.isEmpty() ? Json.object() : analysis.deepCopy().put("since", periods.getLast());
   }
 
   private void show(ObjectNode first) {
@@ -102,6 +125,9 @@ class PageStatesIT {
       browser.shoot(name + "-" + width, "main > :last-child");
       assertThat(browser.run("return document.documentElement.scrollWidth"))
           .isEqualTo((long) width);
+      if (width == Browser.NARROW) {
+        assertThat((List<?>) browser.run(CUT_OFF)).as("texts that are cut off").isEmpty();
+      }
     }
   }
 
@@ -112,6 +138,13 @@ class PageStatesIT {
 
     browser.awaitText(state.selector(), state.text());
     fitsBothWidths(state.name());
+  }
+
+  @ParameterizedTest
+  @MethodSource("io.setkeeper.web.PageState#variants")
+  @Tag("long")
+  void eachVariantIsNamedAndFitsTheWindow(PageState state) throws IOException {
+    eachStateIsNamedAndFitsTheWindow(state);
   }
 
   @Test
@@ -173,7 +206,7 @@ class PageStatesIT {
 
   @Test
   void theAdviceIsReadOnRequestBesideTheGraphsAndItsNamesStayText() throws IOException {
-    advice = AdviceRuns.json(MadeUpAdvice.SLOW);
+    analysis = Json.object().set("advice", AnalysisJson.advice(MadeUpAdvice.SLOW));
     show(MadeUpAdvice.withLoad(PageState.set(PageState.orders(3)), 1));
     browser.awaitText("#load", "reads 1.2K");
     answer = MadeUpAdvice.withLoad(PageState.set(PageState.orders(3)), 2);
@@ -190,6 +223,9 @@ class PageStatesIT {
     assertThat(browser.texts("main img")).isEmpty();
     assertThat(periods).containsExactly("24h");
     fitsBothWidths("advice");
+
+    browser.reload();
+    browser.awaitText("#advice [aria-pressed=true]", "24 h");
   }
 
   @Test
@@ -256,6 +292,146 @@ class PageStatesIT {
     assertThat(browser.texts(".events strong"))
         .containsExactly("orders-1 · Elected primary", "Warningorders-0 · mongod ended");
     fitsBothWidths("history-zoom");
+
+    browser.press("Zoom out");
+    assertThat(browser.focused().getText()).isEqualTo("24 h");
+  }
+
+  @Test
+  @Tag("long")
+  void accidentsAreSearchedOnRequestAndTheirNamesStayText() throws IOException {
+    String collection = "shop.<img src=x>token=1";
+    String command = "setkeeper undo '%s' -n shop --context prod".formatted(collection);
+    long now = MadeUpSet.NOW.getEpochSecond();
+    ObjectNode log = Json.object().put("omitted", 2);
+    Json.list(log, "events").addObject().put("time", now - 900).put("collection", "shop.carts");
+    Json.list(log, "events")
+        .addObject()
+        .put("time", now - 600)
+        .put("collection", collection)
+        .put("summary", "200 documents updated: <b>state</b>")
+        .put("command", command);
+    Json.list(log, "searched").addObject().put("statefulSet", "orders").put("from", now - 3600).put("to", now);
+    analysis = Json.object().set("accidents", AnalysisJson.accidents(log, List.of(), MadeUpSet.NOW));
+    browser.useTimeZone("Asia/Kolkata");
+    show(PageState.set(PageState.orders(3)));
+    assertThat(periods).isEmpty();
+
+    browser.press("Find accidents");
+
+    browser.awaitText("#accidents", "The search of 10 Dec 14:00:00 UTC+5:30 found 2 events");
+    assertThat(browser.texts("#accidents bdi"))
+        .containsExactly(collection, "200 documents updated: <b>state</b>", "shop.carts");
+    assertThat(browser.texts("#accidents code")).containsExactly(command);
+    assertThat(browser.texts("#accidents li").getLast()).contains("don’t cover");
+    assertThat(browser.texts("main img, main b")).isEmpty();
+    assertThat(periods).containsExactly("24h");
+    browser.press("Choose the second before it");
+    browser.awaitText("#restore code", "--to 2026-12-10T13:49:59+05:30");
+    fitsBothWidths("accidents");
+  }
+
+  @Test
+  @Tag("long")
+  void aChosenTimeGetsItsRestoreCommandUnlessItIsInAGap() {
+    browser.useTimeZone("America/New_York");
+    show(PageState.named("backup-gaps").answer());
+    String restore = "setkeeper restore statefulset/orders -n shop --context prod --to ";
+    browser.awaitText("#restore code", restore + "2026-12-10T03:30:00-05:00");
+    browser.awaitText("#backups .periods", "from 8 Dec 21:30:00 to 10 Dec 03:30:00");
+    browser.awaitText("#backups .legend", "Times in America/New_York");
+
+    browser.find("#backups .track .restorable").click();
+    browser.awaitText("#restore code", restore + "2026-12-05T0");
+
+    browser.enter("#restore input", "2026-12-08T18:00");
+    browser.awaitText("#restore", "No backup is known to cover this time");
+    assertThat(browser.texts("#restore code")).isEmpty();
+    browser.press("8 Dec 15:30:00");
+    browser.awaitText("#restore code", restore + "2026-12-08T15:30:00-05:00");
+
+    browser.enter("#restore input", "");
+    browser.awaitText("#restore", "Enter a date and a time");
+  }
+
+  @Test
+  @Tag("long")
+  void theLegendNamesNoRestoreTestBeforeThereIsOne() {
+    ObjectNode untested = PageState.set(PageState.orders(3));
+    Json.with(untested, "detail", "backups").putArray("proofs");
+    show(untested);
+
+    browser.awaitText("#backups .legend", "Base backup");
+    assertThat(browser.find("#backups .legend").getText()).doesNotContain("Restore test");
+  }
+
+  @Test
+  @Tag("long")
+  void theFirstScreenHasTheConnectionStringAndAMember() {
+    show(PageState.set(PageState.orders(3)).put("isSandbox", true));
+
+    for (int width : List.of(Browser.NARROW, Browser.WIDE)) {
+      browser.resize(width);
+      browser.run("scrollTo(0, 0)");
+      for (String selector : List.of("#connection code", ".member")) {
+        Rectangle place = browser.find(selector).getRect();
+        assertThat(place.y + place.height).as(selector).isLessThan(Browser.HEIGHT);
+      }
+    }
+    browser.resize(Browser.NARROW);
+    assertThat(browser.find(".stepper button").getRect().height).isGreaterThanOrEqualTo(44);
+    browser.resize(Browser.WIDE);
+  }
+
+  @Test
+  @Tag("long")
+  void aDeadPrimaryIsNoHealthyVoterAlthoughTheOthersHaveNotNoticed() {
+    ObjectNode failover = PageState.named("no-primary").answer();
+    Json.with(failover, "detail", "quorum").put("healthy", 3);
+    show(failover);
+
+    browser.awaitText("#members header", "2 of 3 voters healthy");
+  }
+
+  @Test
+  @Tag("long")
+  void noClickOnThePlaygroundIsLostAndTheFocusStaysInIt() {
+    show(PageState.set(PageState.orders(3)).put("isSandbox", true));
+    browser.awaitText(".figures", "Acknowledged");
+
+    browser.run("for (const it of [1, 1, 0]) document.querySelectorAll('.stepper button')[it].click()");
+    browser.press("Stop it");
+
+    browser.until(() -> assertThat(browser.focused().getText()).isEqualTo("Start the writer"));
+    assertThat(actions).containsExactly("add-pod", "add-pod", "remove-pod", "stop-writer");
+  }
+
+  @Test
+  @Tag("long")
+  void aStoppedSandboxIsNotLiveAndItsPlaygroundForgetsTheLastOutcome() {
+    ObjectNode running = PageState.set(PageState.orders(3)).put("isSandbox", true);
+    show(running);
+    browser.press("Kill");
+    browser.awaitText(".outcome", "Did kill");
+
+    answer = PageState.named("unreachable-set").answer().put("isSandbox", true);
+    browser.awaitText(".freshness", "Not live");
+    assertThat(browser.texts("#playground button:not([aria-disabled=true])")).isEmpty();
+    answer = running;
+    browser.awaitText(".freshness.good", "Live");
+    assertThat(browser.texts(".outcome")).containsExactly("The writer is running.");
+
+    CommandException stopped = new CommandException("It is stopped", "Start it");
+    SetList.Known sandbox = new SetList.Known("Sandbox", false, Optional.of(stopped), "", List.of(), List.of());
+    show(PageState.sets(sandbox));
+    browser.awaitText(".notice", "Sandbox can’t be read");
+    assertThat(browser.texts(".freshness")).containsExactly("Not live");
+    answer = PageState.sets(sandbox, PageState.prod(2));
+    browser.awaitText(".freshness", "Partly live");
+  }
+
+  private static ObjectNode idlePlayground() {
+    return SandboxPlayground.json(MadeUpSet.NOW, List.of(), Optional.empty());
   }
 
   /** A playground whose writer waits for a primary. */

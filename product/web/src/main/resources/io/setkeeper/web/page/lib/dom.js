@@ -26,7 +26,15 @@ export function mount(element, describe) {
   view = describe;
 }
 
-export const redraw = () => render(root, view());
+/** If the focused element is gone, the focus goes to one with the same `data-focus`, or else to its panel. */
+export function redraw() {
+  const focused = document.activeElement;
+  const [panel, role] = [focused.closest('section'), focused.dataset.focus];
+  render(root, view());
+  if (document.activeElement !== document.body || focused === document.body) return;
+  [focused, role && root.querySelector(`[data-focus="${role}"]`), panel, root.querySelector('main')]
+    .find(it => it?.isConnected)?.focus({ preventScroll: true });
+}
 
 export function render(parent, children) {
   const drawings = [];
@@ -69,6 +77,7 @@ function update(node, description, drawings) {
 
 function assign(element, name, value) {
   if (name === 'key' || name === 'draw') return;
+  if (name === 'value' && element.value === value && element.localName === 'input') return; // keeps what is half typed
   if (name.startsWith('on') || name === 'value') element[name] = value;
   else if (name === 'style') element.style.cssText = value ?? ''; // the policy forbids the attribute
   else if (value == null) element.removeAttribute(name);

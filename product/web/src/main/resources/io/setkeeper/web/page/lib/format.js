@@ -11,6 +11,21 @@ export const second = formatter({ timeStyle: 'medium' });
 export const moment = seconds => `${day(seconds)} ${second(seconds)}`;
 export const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
 
+/** The offset from UTC that the zone has at a time, such as +05:30. */
+function offset(seconds) {
+  const minutes = -new Date(seconds * 1000).getTimezoneOffset();
+  return `${minutes < 0 ? '-' : '+'}${new Date(Math.abs(minutes) * 60_000).toISOString().slice(11, 16)}`;
+}
+
+/** A moment with its zone as the CLI names it, for a place without a legend. */
+export const zoned = seconds => `${moment(seconds)} UTC${offset(seconds).replace(/\+00:00|(?<=[+-])0|:00$/g, '')}`;
+
+/** A time as the value of an input. */
+export const localTime = seconds => new Date((seconds - new Date(seconds * 1000).getTimezoneOffset() * 60) * 1000).toISOString().slice(0, 19);
+
+/** A time that means the same on every machine. */
+export const timestamp = seconds => `${localTime(seconds)}${offset(seconds)}`.replace('+00:00', 'Z');
+
 export function duration(seconds) {
   if (seconds < 10) return `${Number(seconds.toFixed(1))} s`;
   if (seconds < 120) return `${Math.round(seconds)} s`;

@@ -8,7 +8,7 @@ import { backupsPanel } from './backups.js';
 import { detailView, findingsPanels } from './detail.js';
 import { historyPanel } from './history.js';
 import { operationPanel } from './operation.js';
-import { badge, panel, remedy } from './parts.js';
+import { badge, panel } from './parts.js';
 import { shardsPanel } from './shards.js';
 import { vitalsPanel } from './vitals.js';
 
@@ -24,11 +24,10 @@ function panels(state) {
     h('div.pair', routersPanel(detail), configPanel(detail, link)),
     shardsPanel(detail, link),
     historyPanel(detail.history, choices),
+    backupsPanel(state, 'cluster'),
     performancePanels(state),
     vitalsPanel(detail, 'Replica set'),
-    backupsPanel(detail.backups, 'cluster'),
     other,
-    detail.connection.length > 0 && panel('connection', 'Connect', null, remedy(detail.connection)),
   ];
 }
 

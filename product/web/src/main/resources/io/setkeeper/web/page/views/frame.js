@@ -1,6 +1,6 @@
 // What surrounds each view: the bar at the top, and the state of the connection.
 import { h } from '../lib/dom.js';
-import { duration, second } from '../lib/format.js';
+import { duration, zoned } from '../lib/format.js';
 import { icon } from '../lib/icons.js';
 import { linkToCluster, linkToSets } from '../lib/route.js';
 import { isDark, switchTheme } from '../lib/theme.js';
@@ -32,7 +32,9 @@ export function frame(state, view) {
 }
 
 function freshness(isLive, answer, old) {
-  if (!isLive || answer?.failure) return h('span.freshness.bad', 'Not live');
+  const failures = answer?.places?.map(place => place.failure) ?? [answer?.failure];
+  if (!isLive || failures.every(Boolean)) return h('span.freshness.bad', 'Not live');
+  if (failures.some(Boolean)) return h('span.freshness.warning', 'Partly live');
   const readings = answer?.sets?.flatMap(it => it.sets ?? it) ?? [answer?.detail];
   const age = Math.max(0, ...readings.filter(it => it?.at).map(it => answer.now - it.at));
   return age > old ? h('span.freshness.warning', `Read ${duration(age)} ago`) : h('span.freshness.good', 'Live');
@@ -41,7 +43,7 @@ function freshness(isLive, answer, old) {
 function disconnected(connection, answer) {
   return notice('bad',
     connection === 'lost' ? 'The connection to setkeeper ui is lost' : 'This address is no longer valid',
-    h('p', answer && `This is the state as of ${second(answer.now)}. `,
+    h('p', answer && `This is the state as of ${zoned(answer.now)}. `,
       connection === 'lost'
         ? 'Trying to reconnect. If the command has exited, start it again and open the new address.'
         : 'setkeeper ui was restarted: open the address that it printed.'));

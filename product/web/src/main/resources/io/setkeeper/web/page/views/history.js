@@ -22,10 +22,11 @@ export function historyPanel(history, choices) {
   const zoomTo = group => choose(choices, { zoom: around(group, history) });
   return panel('history', 'History',
     h('div.controls',
-      choices.zoom && h('button', { onclick: () => choose(choices, { zoom: null }) }, 'Zoom out'),
+      choices.zoom && h('button', { 'data-focus': 'period', onclick: () => choose(choices, { zoom: null }) }, 'Zoom out'),
       h('div.segments', { role: 'group', 'aria-label': 'Period' }, PERIODS.map(([label, seconds]) =>
         h('button', {
           'aria-pressed': !choices.zoom && seconds === period,
+          'data-focus': !choices.zoom && seconds === period ? 'period' : null,
           onclick: () => choose(choices, { period: seconds, zoom: null }),
         }, label)))),
     notes,

@@ -8,10 +8,15 @@ import { panel, remedy } from './parts.js';
 const CARD_WIDTH = 136;
 const MOST_WITH_ARROWS = 7;
 
-export function membersPanel({ members, quorum, next }, cutOff, choices) {
-  const draw = element => render(element, picture(members, element.clientWidth, cutOff, choices));
+/** The members with what the playground knows, sooner than any mongod. */
+export const withCutOff = (members, cutOff) => members.map(it => (cutOff.includes(it.name) ? { ...it, role: 'away', state: 'cut off' } : it));
+
+export function membersPanel(members, { quorum, next }, choices) {
+  // The quorum is one member's view, which is a few heartbeats old.
+  const working = members.filter(it => it.votes > 0 && ['primary', 'secondary'].includes(it.role)).length;
+  const draw = element => render(element, picture(members, element.clientWidth, choices));
   return next && panel('members', 'Members',
-    quorum && h('span.muted', `${quorum.healthy} of ${count(quorum.voters, 'voter')} healthy · a majority is ${quorum.majority}`),
+    quorum && h('span.muted', `${Math.min(working, quorum.healthy)} of ${count(quorum.voters, 'voter')} healthy · a majority is ${quorum.majority}`),
     members.length > 0 ? h('div.canvas', { draw }) : h('p.muted', 'The set has no pods.'),
     h('footer.next',
       h('span.caption', next.isPaused ? 'Paused. The sidecar’s next step would be' : 'The sidecar’s next step'),
@@ -21,11 +26,11 @@ export function membersPanel({ members, quorum, next }, cutOff, choices) {
 }
 
 /** Cards in one line leave room for arrows beside them. Many members become tiles, which point to their source on demand. */
-function picture(members, width, cutOff, choices) {
+function picture(members, width, choices) {
   const line = members.length * CARD_WIDTH <= width ? 'row' : 'column';
   const layout = members.length > MOST_WITH_ARROWS ? 'tiles' : line;
   const source = members.find(member => member.name === choices.pointedAt)?.syncSource;
-  const cardOf = member => card(member, cutOff.includes(member.name), member.name === source, choices);
+  const cardOf = member => card(member, member.name === source, choices);
   const hasZones = members.some(member => member.zone);
   return h('div.picture', { class: layout },
     groups(members, 'zone', zone => hasZones && (zone ? `Zone ${zone}` : 'No known zone'), inZone =>
@@ -39,16 +44,15 @@ const groups = (members, field, labelOf, contentOf) =>
       labelOf(name) && h('div.label', labelOf(name)),
       h('div.group', contentOf(group))));
 
-function card(member, isCutOff, isSource, choices) {
-  const { name, votes, lagSeconds, syncSource } = member;
-  const role = isCutOff ? 'away' : member.role;
+function card(member, isSource, choices) {
+  const { name, role, votes, lagSeconds, syncSource } = member;
   const facts = [votes === 0 ? 'no vote' : votes && count(votes, 'vote'), lagSeconds != null && `lag ${duration(lagSeconds)}`];
   return h('article.member', {
     key: name, class: isSource ? `${role} source` : role, 'data-name': name, 'aria-label': name,
     onpointerenter: () => choose(choices, { pointedAt: name }),
     onpointerleave: () => choose(choices, { pointedAt: null }),
   },
-  h('span.role', icon(role), isCutOff ? 'Cut off' : sentence(member.state)),
+  h('span.role', icon(role), sentence(member.state)),
   h('h3', name),
   h('p', facts.filter(Boolean).join(' · ')),
   syncSource && h('p', h('span.long', 'syncs '), `from ${syncSource}`),

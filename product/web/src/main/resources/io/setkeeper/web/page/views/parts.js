@@ -5,21 +5,26 @@ import { icon } from '../lib/icons.js';
 
 const CONDITIONS = {
   unhealthy: ['bad', 'Unhealthy'],
+  'no-primary': ['bad', 'No primary'],
   problem: ['warning', 'Has a problem'],
   warning: ['warning', 'Has a warning'],
   backups: ['warning', 'Check backups'],
   unknown: ['unknown', 'Can’t be read'],
   reading: ['waiting', 'Reading'],
+  changing: ['busy', 'In progress', 'operation'],
   healthy: ['good', 'Healthy'],
 };
 
 export function badge(condition) {
-  const [tone, text] = CONDITIONS[condition];
-  return h('span.badge', { class: tone }, icon(tone), text);
+  const [tone, text, shape = tone] = CONDITIONS[condition];
+  return h('span.badge', { class: tone }, icon(shape), text);
 }
 
+/** Whether the server answers, and can read what is shown. */
+export const isLive = ({ connection, failure, answer }) => connection === 'live' && !failure && !answer?.failure;
+
 export const panel = (id, title, aside, ...content) =>
-  h('section.panel', { id, key: id, 'aria-label': title }, h('header', h('h2', title), aside), content);
+  h('section.panel', { id, key: id, 'aria-label': title, tabindex: -1 }, h('header', h('h2', title), aside), content);
 
 /** A panel in place of content that there is not. */
 export const blank = (shape, title, ...content) => h('div.panel.blank', icon(shape), h('h2', title), content);

@@ -14,21 +14,27 @@ export const position = (time, range) => `left: ${percent(share(time, range))}`;
 export const overlaps = (one, other) => one.to >= other.from && one.from <= other.to;
 
 /** A row with a name. Its content is a function of its width. */
-export const lane = (kind, name, contentOf) =>
+export const lane = (kind, name, contentOf, ofTrack) =>
   h(`div.lane.${kind}`, { key: name, role: 'group', 'aria-label': name || null },
     h('span.name', { title: name }, h('bdi', name)),
-    h('div.track', { draw: track => render(track, contentOf(track.clientWidth)) }));
+    h('div.track', { ...ofTrack, draw: track => render(track, contentOf(track.clientWidth)) }));
 
-/** A row of stretches {state, from, to}. One that is wide enough shows its label. */
-export const bars = (name, stretches, labels, range) =>
-  lane('bars', name, width => stretches.filter(it => overlaps(it, range)).map(({ state, from, to }) => {
+/** A row of stretches {state, from, to}. One that is wide enough shows its label. A picker {time, pick} takes its clicks. */
+export const bars = (name, stretches, labels, range, picker) =>
+  lane('bars', name, width => [stretches.filter(it => overlaps(it, range)).map(({ state, from, to }) => {
     const part = share(to, range) - share(from, range);
     const label = labels[state] ?? state;
     return h('span.stretch', {
       class: state, role: 'img', style: `${position(from, range)}; width: ${percent(part)}`,
       title: `${label} for ${duration(to - from)}: ${moment(from)} to ${moment(to)}`,
     }, part * width > 20 + 7 * label.length && h('span', label));
-  }));
+  }), picker?.time >= range.from && picker.time <= range.to && h('span.cursor', { style: position(picker.time, range) }),
+  ], picker && { class: 'pickable', onclick: event => picker.pick(clickedTime(event, range)) });
+
+function clickedTime({ clientX, currentTarget }, { from, to }) {
+  const { left, width } = currentTarget.getBoundingClientRect();
+  return Math.round(from + ((to - from) * (clientX - left)) / width);
+}
 
 /** A row of marks {at}, the oldest first. Those that would cover each other are drawn as one group. */
 export const marks = (name, all, range, drawGroup) =>
