@@ -36,7 +36,14 @@ public record HistoryObservation(
   /** Before the first pass. */
   public static final HistoryObservation NONE =
       new HistoryObservation(
-          Map.of(), History.EMPTY.recorder(), Optional.empty(), Duty.NONE, Set.of(), true, false, Optional.empty());
+          Map.of(),
+          History.EMPTY.recorder(),
+          Optional.empty(),
+          Duty.NONE,
+          Set.of(),
+          true,
+          false,
+          Optional.empty());
 
   /** A sidecar's part in writing the lanes. */
   public enum Duty {

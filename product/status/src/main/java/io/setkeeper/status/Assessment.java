@@ -40,11 +40,13 @@ public final class Assessment {
    */
   public static SetStatus of(
       MongoSet set, Snapshot observed, List<PodInfo> pods, Instant now, ToLongFunction<Long> rss) {
-    return of(set, SourceDryRun.ofSet(observed, pods, Policy.of(set.setName()), now), pods, now, rss);
+    return of(
+        set, SourceDryRun.ofSet(observed, pods, Policy.of(set.setName()), now), pods, now, rss);
   }
 
   /** The same for a decision that is known already. */
-  static SetStatus of(MongoSet set, DryRun dryRun, List<PodInfo> pods, Instant now, ToLongFunction<Long> rss) {
+  static SetStatus of(
+      MongoSet set, DryRun dryRun, List<PodInfo> pods, Instant now, ToLongFunction<Long> rss) {
     Policy policy = Policy.of(set.setName());
     Snapshot snapshot = dryRun.snapshot();
     Decision decision = dryRun.decision();
@@ -60,22 +62,23 @@ public final class Assessment {
                         issues(snapshot, in, needed(snapshot, in, members), pods, policy).stream()))
             .toList();
     return new SetStatus(
-        set.setName(),
-        decision instanceof Decision.Converged,
-        issues,
-        primary,
-        seen.map(in -> in.config().version()),
-        members,
-        new SetStatus.SidecarStatus(
-            primary.or(() -> SourcePrimary.of(snapshot).map(_ -> SourceDryRun.sidecar(snapshot))),
-            decision.reason().what(),
-            decision.reason().why(),
-            decision.reason().awaited(),
-            snapshot.statefulSet().paused()),
-        processes(pods, rss),
-        MongodVersion.UNKNOWN,
-        List.of(),
-        Optional.empty())
+            set.setName(),
+            decision instanceof Decision.Converged,
+            issues,
+            primary,
+            seen.map(in -> in.config().version()),
+            members,
+            new SetStatus.SidecarStatus(
+                primary.or(
+                    () -> SourcePrimary.of(snapshot).map(_ -> SourceDryRun.sidecar(snapshot))),
+                decision.reason().what(),
+                decision.reason().why(),
+                decision.reason().awaited(),
+                snapshot.statefulSet().paused()),
+            processes(pods, rss),
+            MongodVersion.UNKNOWN,
+            List.of(),
+            Optional.empty())
         .withHasPlannedChange(PlannedChange.explains(issues, dryRun, pods, now));
   }
 

@@ -25,7 +25,11 @@ import java.util.stream.Stream;
  * @param primary the answer of the writable primary
  */
 record PlannedChange(
-    DryRun run, StatefulSetView.Known wanted, Mongod.InSet primary, List<PodInfo> pods, Instant now) {
+    DryRun run,
+    StatefulSetView.Known wanted,
+    Mongod.InSet primary,
+    List<PodInfo> pods,
+    Instant now) {
   /** The time in which a new pod passes its readiness probes. */
   private static final Duration FIRST_PROBES = Duration.ofMinutes(1);
 

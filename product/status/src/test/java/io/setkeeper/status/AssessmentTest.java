@@ -221,7 +221,8 @@ class AssessmentTest {
         List.of(Member.voter(0, host(0)), Member.voter(1, host(1)), Member.newcomer(2, host(2)));
     Third syncing = new Third(MemberState.STARTUP2, 0, 0, 0, 1);
     Map<String, Mongod> answers = new HashMap<>();
-    IntStream.range(0, 3).forEach(id -> answers.put("db-" + id, mongod(id, members, syncing.state(), 0)));
+    IntStream.range(0, 3)
+        .forEach(id -> answers.put("db-" + id, mongod(id, members, syncing.state(), 0)));
 
     assertThat(status(syncing, answers).isChanging()).isTrue();
     assertThat(status(syncing).isChanging()).isFalse();

@@ -99,7 +99,11 @@ class BackupStatusTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"true, gone, It is unknown whether", "true, '', rs0 can be", "false, full, rs0 can be"})
+  @CsvSource({
+    "true, gone, It is unknown whether",
+    "true, '', rs0 can be",
+    "false, full, rs0 can be"
+  })
   void onlyFailingBackupsWhoseRepositoryIsUnreachableGetNoPromise(
       boolean isUnreachable, String trouble, String beginning) {
     BackupReport sent =
@@ -118,7 +122,8 @@ class BackupStatusTest {
     BackupStatus status = new BackupStatus(BackupReport.NONE, "");
 
     assertThat(status.restoreOptions()).isEmpty();
-    assertThat(status.withNeedsAccount(true).withTrustedNamespace(Optional.of("r")).restoreOptions())
+    assertThat(
+            status.withNeedsAccount(true).withTrustedNamespace(Optional.of("r")).restoreOptions())
         .isEqualTo(" --into r");
   }
 }

@@ -97,8 +97,7 @@ final class Analyses implements AutoCloseable {
     if (age == null || !kind.periods.contains(period)) {
       throw new CommandException(
           "The web UI has no period '%s'".formatted(period),
-          "Choose %s, or run: setkeeper %s --since TIME"
-              .formatted(kind.periods, kind.command));
+          "Choose %s, or run: setkeeper %s --since TIME".formatted(kind.periods, kind.command));
     }
     if (requests.putIfAbsent(name, period) == null) {
       queue.execute(() -> {

@@ -74,7 +74,11 @@ public record ClusterDetail(
   }
 
   private static ObjectNode set(ClusterSet set) {
-    ObjectNode json = Json.object().put("statefulSet", set.name()).put("condition", set.status().isChanging() ? Condition.CHANGING.label() : set.health());
+    ObjectNode json =
+        Json.object()
+            .put("statefulSet", set.name())
+            .put(
+                "condition", set.status().isChanging() ? Condition.CHANGING.label() : set.health());
     ArrayNode members = json.putArray("members");
     for (PodInfo pod : set.state().pods()) {
       String state =
@@ -108,7 +112,8 @@ public record ClusterDetail(
             .withEarlier(own.earlier())
             .withPeriod(own.period());
     List<BackupStatus> all = status.needed().flatMap(it -> it.status().backup().stream()).toList();
-    boolean isConfirmed = all.stream().noneMatch(it -> BackupStatus.isUnconfirmed(it.report(), status.at()));
+    boolean isConfirmed =
+        all.stream().noneMatch(it -> BackupStatus.isUnconfirmed(it.report(), status.at()));
     String options = all.stream().map(BackupStatus::restoreOptions).findFirst().orElse("");
     ObjectNode json =
         new RestorableTime(common, history.marks(), status.at(), isConfirmed)

@@ -104,15 +104,18 @@ final class DetailReader implements Feeds.Source<ObjectNode> {
 
   /** Reads the advice, with connections of its own. */
   ObjectNode advise(Instant since) {
-    return AnalysisJson.advice(site.with(at -> AdviceReader.read(deployment(at), at::access, since)));
+    return AnalysisJson.advice(
+        site.with(at -> AdviceReader.read(deployment(at), at::access, since)));
   }
 
   /** Searches the oplog in the backups, as {@code setkeeper backup log} does by default. */
   ObjectNode findAccidents(Instant since) {
     List<String> warnings = new CopyOnWriteArrayList<>();
-    EventFilter filter = new EventFilter(new LogQuery(since, SMALLEST_BURST), Optional.empty(), false);
+    EventFilter filter =
+        new EventFilter(new LogQuery(since, SMALLEST_BURST), Optional.empty(), false);
     JsonNode log =
-        site.with(at -> search(BackupLog.of(deployment(at), filter, Environment.ofProcess(), warnings::add)));
+        site.with(at ->
+            search(BackupLog.of(deployment(at), filter, Environment.ofProcess(), warnings::add)));
     return AnalysisJson.accidents(log, warnings, Instant.now());
   }
 

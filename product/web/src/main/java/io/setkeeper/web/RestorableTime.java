@@ -86,7 +86,9 @@ record RestorableTime(BackupReport report, List<Mark> marks, Instant now, boolea
     ObjectNode json = json();
     if (report.isNone() || !report.windowsOfBoth().isEmpty()) {
       ArrayNode windows = json.putObject("restore").put("command", command).putArray("windows");
-      report.windowsOfBoth().forEach(it -> windows.addObject().put("from", it.from()).put("to", it.to()));
+      report
+          .windowsOfBoth()
+          .forEach(it -> windows.addObject().put("from", it.from()).put("to", it.to()));
     }
     return json;
   }
@@ -100,13 +102,15 @@ record RestorableTime(BackupReport report, List<Mark> marks, Instant now, boolea
             .flatMap(mark ->
                 Stream.of(mark.at(), mark.last())
                     .distinct()
-                    .filter(at -> !(at.equals(mark.last()) && last.filter(it -> isOf(mark, it)).isPresent()))
+                    .filter(at ->
+                        !(at.equals(mark.last()) && last.filter(it -> isOf(mark, it)).isPresent()))
                     .map(at -> new Point(at, mark.warning())))
             .filter(it -> it.at().getEpochSecond() >= from - CLOCK_SKEW_SECONDS);
     ArrayNode json = Json.array();
     Stream.concat(earlier, last.stream())
         .sorted(Comparator.comparing(Point::at))
-        .forEach(it -> json.addObject().put("at", it.at().getEpochSecond()).put("failed", it.hasFailed()));
+        .forEach(it ->
+            json.addObject().put("at", it.at().getEpochSecond()).put("failed", it.hasFailed()));
     return json;
   }
 

@@ -104,7 +104,8 @@ public record SetDetail(
     Optional<BackupReport> report = row.summary().backups();
     ReportText text = new ReportText(at, ZoneId.systemDefault());
     Optional<BackupStatus> status = members.flatMap(it -> it.state().status().backup());
-    BackupReport known = status.map(BackupStatus::report).or(() -> report).orElse(BackupReport.NONE);
+    BackupReport known =
+        status.map(BackupStatus::report).or(() -> report).orElse(BackupReport.NONE);
     RestorableTime time =
         new RestorableTime(known, history.marks(), at, !BackupStatus.isUnconfirmed(known, at));
     // A part of a sharded cluster is restored only with its cluster.

@@ -98,7 +98,8 @@ class AnalysesTest {
   }
 
   private Analyses advice(Duration limit) {
-    return new Analyses(Analyses.Kind.ADVICE, (_, since) -> AnalysisJson.advice(read(since)), limit);
+    return new Analyses(
+        Analyses.Kind.ADVICE, (_, since) -> AnalysisJson.advice(read(since)), limit);
   }
 
   private Advice read(Instant since) {

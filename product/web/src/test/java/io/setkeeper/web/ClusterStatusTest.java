@@ -189,7 +189,8 @@ class ClusterStatusTest {
 
     assertThat(cluster.detail().findValuesAsString("condition"))
         .containsExactly("changing", "healthy", "healthy", "changing", "healthy");
-    assertThat(cluster.row().json(MadeUpSet.NOW).path("condition").asString()).isEqualTo("changing");
+    assertThat(cluster.row().json(MadeUpSet.NOW).path("condition").asString())
+        .isEqualTo("changing");
     cluster.down("orders-shard-0", 2);
     assertHealth("unhealthy");
   }

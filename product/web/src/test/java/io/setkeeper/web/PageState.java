@@ -109,7 +109,8 @@ public record PageState(String name, String selector, String text, ObjectNode an
   /** The states that differ from one of {@link #all} only in a detail. */
   public static List<PageState> variants() {
     return List.of(
-        new PageState("no-primary", ".title", "No primary", set(orders(3).with(1, MemberState.DOWN))),
+        new PageState(
+            "no-primary", ".title", "No primary", set(orders(3).with(1, MemberState.DOWN))),
         new PageState("scaling", ".title", "In progress", set(orders(4).scalingDown())),
         new PageState(
             "unconfirmed-backups",
@@ -119,7 +120,10 @@ public record PageState(String name, String selector, String text, ObjectNode an
   }
 
   public static PageState named(String name) {
-    return Stream.concat(all().stream(), variants().stream()).filter(it -> it.name().equals(name)).findFirst().orElseThrow();
+    return Stream.concat(all().stream(), variants().stream())
+        .filter(it -> it.name().equals(name))
+        .findFirst()
+        .orElseThrow();
   }
 
   private static OperationProgress switchingTls() {

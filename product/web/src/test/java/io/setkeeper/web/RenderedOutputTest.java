@@ -114,8 +114,7 @@ class RenderedOutputTest {
         "sharded-list"
       })
   void theResponseForTheWebUiIsUnchanged(String name) {
-    PageState state =
-        PageState.named(name);
+    PageState state = PageState.named(name);
     ExpectedFile.check("rendered/web-" + name + ".json", state.answer().toPrettyString() + "\n");
   }
 }

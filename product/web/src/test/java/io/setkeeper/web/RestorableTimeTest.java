@@ -90,7 +90,10 @@ class RestorableTimeTest {
   @Test
   void aRestoreIsOfferedUnlessTheReportHasNoTimeForIt() {
     assertThat(keeping2000Seconds(List.of()).json("restore").has("restore")).isFalse();
-    assertThat(new RestorableTime(BackupReport.NONE, List.of(), NOW, true).json("restore").has("restore"))
+    assertThat(
+            new RestorableTime(BackupReport.NONE, List.of(), NOW, true)
+                .json("restore")
+                .has("restore"))
         .isTrue();
   }
 

@@ -157,7 +157,12 @@ class SetDetailTest {
 
   @Test
   void theLackOfAPrimaryIsTheFirstProblem() {
-    assertThat(PageState.orders(3).with(1, MemberState.DOWN).detail().at("/problems/0/cause").asString())
+    assertThat(
+            PageState.orders(3)
+                .with(1, MemberState.DOWN)
+                .detail()
+                .at("/problems/0/cause")
+                .asString())
         .startsWith("Waiting for MongoDB to elect a primary")
         .contains("orders-1 is DOWN");
   }
@@ -175,7 +180,8 @@ class SetDetailTest {
   void theRestoreCommandNamesTheSetButNotAPartOfAShardedCluster() {
     assertThat(PageState.orders(3).detail().at("/backups/restore/command").asString())
         .isEqualTo("setkeeper restore statefulset/orders -n shop --context prod");
-    assertThat(PageState.orders(3).partOf("shop").detail().path("backups").has("restore")).isFalse();
+    assertThat(PageState.orders(3).partOf("shop").detail().path("backups").has("restore"))
+        .isFalse();
     assertThat(new MadeUpCluster().detail().at("/backups/restore/command").asString())
         .isEqualTo("setkeeper restore cluster/orders -n shop");
   }

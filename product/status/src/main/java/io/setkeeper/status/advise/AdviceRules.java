@@ -67,7 +67,8 @@ record AdviceRules(List<SetSample> sets, boolean isWhole, Instant since, Instant
     }
     if (!solved.isEmpty()) {
       notes.add(
-          "%d of the slow shapes got an index after the operations were logged".formatted(solved.size()));
+          "%d of the slow shapes got an index after the operations were logged"
+              .formatted(solved.size()));
     }
     Waste.undecided(collections, now).ifPresent(notes::add);
     return new Advice(

@@ -79,7 +79,8 @@ class BackupsPanelIT {
   /** Marks that are close together share an element, with a line for each. */
   private static List<String> marks(Browser browser) {
     return browser
-        .run("return [...document.querySelectorAll('#backups .mark')].map(it => it.title).join('\\n')")
+        .run(
+            "return [...document.querySelectorAll('#backups .mark')].map(it => it.title).join('\\n')")
         .toString()
         .lines()
         .map(it -> it.replaceFirst(" of .*", ""))

@@ -311,8 +311,13 @@ class PageStatesIT {
         .put("collection", collection)
         .put("summary", "200 documents updated: <b>state</b>")
         .put("command", command);
-    Json.list(log, "searched").addObject().put("statefulSet", "orders").put("from", now - 3600).put("to", now);
-    analysis = Json.object().set("accidents", AnalysisJson.accidents(log, List.of(), MadeUpSet.NOW));
+    Json.list(log, "searched")
+        .addObject()
+        .put("statefulSet", "orders")
+        .put("from", now - 3600)
+        .put("to", now);
+    analysis =
+        Json.object().set("accidents", AnalysisJson.accidents(log, List.of(), MadeUpSet.NOW));
     browser.useTimeZone("Asia/Kolkata");
     show(PageState.set(PageState.orders(3)));
     assertThat(periods).isEmpty();
@@ -399,7 +404,8 @@ class PageStatesIT {
     show(PageState.set(PageState.orders(3)).put("isSandbox", true));
     browser.awaitText(".figures", "Acknowledged");
 
-    browser.run("for (const it of [1, 1, 0]) document.querySelectorAll('.stepper button')[it].click()");
+    browser.run(
+        "for (const it of [1, 1, 0]) document.querySelectorAll('.stepper button')[it].click()");
     browser.press("Stop it");
 
     browser.until(() -> assertThat(browser.focused().getText()).isEqualTo("Start the writer"));
@@ -422,7 +428,8 @@ class PageStatesIT {
     assertThat(browser.texts(".outcome")).containsExactly("The writer is running.");
 
     CommandException stopped = new CommandException("It is stopped", "Start it");
-    SetList.Known sandbox = new SetList.Known("Sandbox", false, Optional.of(stopped), "", List.of(), List.of());
+    SetList.Known sandbox =
+        new SetList.Known("Sandbox", false, Optional.of(stopped), "", List.of(), List.of());
     show(PageState.sets(sandbox));
     browser.awaitText(".notice", "Sandbox can’t be read");
     assertThat(browser.texts(".freshness")).containsExactly("Not live");
