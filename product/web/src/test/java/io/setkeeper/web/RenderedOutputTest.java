@@ -114,8 +114,7 @@ class RenderedOutputTest {
         "sharded-list"
       })
   void theResponseForTheWebUiIsUnchanged(String name) {
-    PageState state =
-        PageState.all().stream().filter(it -> it.name().equals(name)).findFirst().orElseThrow();
+    PageState state = PageState.named(name);
     ExpectedFile.check("rendered/web-" + name + ".json", state.answer().toPrettyString() + "\n");
   }
 }

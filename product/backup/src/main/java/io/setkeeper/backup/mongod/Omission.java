@@ -2,7 +2,7 @@ package io.setkeeper.backup.mongod;
 
 import com.mongodb.MongoException;
 import io.setkeeper.backup.oplog.FilteredOplog;
-import io.setkeeper.backup.task.FailureReason;
+import io.setkeeper.repository.FailureReason;
 import io.setkeeper.repository.BackupFailure;
 import java.util.List;
 import org.bson.BsonArray;
