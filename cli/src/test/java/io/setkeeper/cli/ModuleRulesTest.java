@@ -270,7 +270,7 @@ class ModuleRulesTest {
               Map.entry("operations", operationsOn("history", "engine", "authoring")),
               Map.entry("restore", operationsOn("engine", "authoring", "operations")),
               Map.entry("rehearsal", driversOnRestore()),
-Map.entry("undo", driversOnRestore()),
+              Map.entry("undo", driversOnRestore()),
               Map.entry(
                   "maintenance",
                   List.of(
@@ -331,10 +331,13 @@ Map.entry("undo", driversOnRestore()),
 
   /** The dependencies that the four modules of the operations share, and these modules. */
   private static List<String> driversOnRestore() {
- return Stream.concat(operationsOn("system", "engine", "authoring", "operations", "restore").stream(), Stream.of("com.mongodb.", "org.bson.")).toList();
-}
+    return Stream.concat(
+            operationsOn("system", "engine", "authoring", "operations", "restore").stream(),
+            Stream.of("com.mongodb.", "org.bson."))
+        .toList();
+  }
 
-private static List<String> operationsOn(String... modules) {
+  private static List<String> operationsOn(String... modules) {
     return Stream.concat(
             Stream.of(modules).map(it -> BASE + it + "."),
             Stream.of(

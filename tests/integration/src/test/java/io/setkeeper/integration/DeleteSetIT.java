@@ -13,8 +13,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The documented deletion of a set from {@code create}. */
 @Tag("long")
@@ -25,15 +26,21 @@ class DeleteSetIT {
 
   @RegisterExtension private final TestSet set = TestSet.inSandbox().stopped().build();
 
-  @Test
-  void theCommandLeavesNothingOfTheSetAndCanBeRepeated() throws IOException {
+  @ParameterizedTest
+  @CsvSource({
+    "'', data-shop-0, shop/private",
+    "--shards 1 --routers 1, data-shop-shard-0-0, setkeeper.io/cluster=shop --cascade"
+  })
+  void theCommandLeavesNothingOfTheSetAndCanBeRepeated(String options, String pvc, String inCommand)
+      throws IOException {
     String path = Need.KUBECTL.program().getParent() + ":" + System.getenv("PATH");
     Shell shell =
         new Shell(
             set.cli().with(Map.of("KUBECONFIG", set.cli().kubeconfig().toString(), "PATH", path)),
             set.directory());
     shell.ok(
-        "setkeeper create shop -n shop --replicas 1 --sidecar-image registry.example.org/keeper:1");
+        "setkeeper create shop -n shop --replicas 1 --sidecar-image registry.example.org/keeper:1 "
+            + options);
     shell.ok("setkeeper modernize --in-place shop --user migrator --roles dbOwner");
     Path files = set.directory().resolve("shop");
     set.cli().up("-f", files.toString(), "-f", files.resolve("private").toString());
@@ -41,10 +48,9 @@ class DeleteSetIT {
         """
         echo '{"apiVersion": "coordination.k8s.io/v1", "kind": "Lease", "metadata": {"name": "shop-rehearsal"}}' | kubectl create -n shop -f -\
         """);
-    assertThat(shell.ok(LIST)).contains("data-shop-0", "shop-setkeeper", "secret/shop-migrator");
+    assertThat(shell.ok(LIST)).contains(pvc, "-setkeeper", "secret/shop-migrator");
     String command =
-        Printed.block(
-                Files.readString(Checkout.ROOT.resolve("docs/operate/stop.md")), "shop/private")
+        Printed.block(Files.readString(Checkout.ROOT.resolve("docs/operate/stop.md")), inCommand)
             .replace(" --context prod", "");
 
     shell.ok(command);

@@ -2,8 +2,8 @@ package io.setkeeper.backup.mongod;
 
 import com.mongodb.MongoException;
 import io.setkeeper.backup.oplog.FilteredOplog;
-import io.setkeeper.repository.FailureReason;
 import io.setkeeper.repository.BackupFailure;
+import io.setkeeper.repository.FailureReason;
 import java.util.List;
 import org.bson.BsonArray;
 import org.bson.BsonDocument;

@@ -49,7 +49,8 @@ record DocumentVerdict(
    */
   static List<DocumentVerdict> of(List<DocumentWrite> writes, UndoScope scope) {
     List<DocumentVerdict> documents = new ArrayList<>();
-    for (DocumentWrite write : writes.stream().sorted(Comparator.comparing(DocumentWrite::at)).toList()) {
+    for (DocumentWrite write :
+        writes.stream().sorted(Comparator.comparing(DocumentWrite::at)).toList()) {
       int index = indexOf(write, documents);
       if (index < 0) {
         documents.add(UNKNOWN.after(write, scope));
@@ -89,7 +90,8 @@ record DocumentVerdict(
           : this;
     }
     List<FieldPath> wrong = changed.stream().filter(scope::includes).toList();
-    DocumentVerdict rest = withLater(changed.stream().filter(it -> !scope.includes(it)).toList(), next);
+    DocumentVerdict rest =
+        withLater(changed.stream().filter(it -> !scope.includes(it)).toList(), next);
     return new DocumentVerdict(
         next,
         rest.target,

@@ -52,7 +52,8 @@ final class EvidenceCollector {
   }
 
   /** Reads the oplogs, and returns how far. */
-  Map<String, BsonTimestamp> read(List<? extends CommittedOplog> oplogs) throws InterruptedException {
+  Map<String, BsonTimestamp> read(List<? extends CommittedOplog> oplogs)
+      throws InterruptedException {
     if (old.isPresent()) {
       // If the versions have expired, the oplog is long, and would be read in vain.
       old.get().find(event.collection(), List.of(new BsonMinKey()), _ -> {});

@@ -19,7 +19,10 @@ final class OplogFollower {
    * @param known the last entry in the evidence; empty for a shard that was added after the event
    */
   OplogFollower(
-      LiveOplog oplog, BsonTimestamp start, Optional<BsonTimestamp> known, Consumer<DocumentWrite> to) {
+      LiveOplog oplog,
+      BsonTimestamp start,
+      Optional<BsonTimestamp> known,
+      Consumer<DocumentWrite> to) {
     BsonTimestamp end = known.orElse(start);
     this.oplog = oplog;
     this.after = end;

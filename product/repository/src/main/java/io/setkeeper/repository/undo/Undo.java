@@ -38,9 +38,9 @@ import org.bson.RawBsonDocument;
  * The undo of an event in the running deployment. It reads the oplog up to the present, decides on
  * a batch of documents, writes, and repeats that until nothing is left.
  *
- * <p>Why no later write is lost: the {@link DocumentVerdict} knows every write up to the batch, also one
- * that has restored the wrong value, and the {@link Statement} has a condition for those that
- * follow. If that fails, the oplog shows why, and the next verdict has only the other paths.
+ * <p>Why no later write is lost: the {@link DocumentVerdict} knows every write up to the batch,
+ * also one that has restored the wrong value, and the {@link Statement} has a condition for those
+ * that follow. If that fails, the oplog shows why, and the next verdict has only the other paths.
  *
  * <p>A GridFS file is reverted whole or not at all. Its document is inserted after its chunks, and
  * deleted before them, so no client finds an incomplete file.
@@ -315,7 +315,8 @@ public final class Undo implements AutoCloseable {
         new EventId(inverseType(), event.collection(), ownSpan.first(), Optional.of(burst)));
   }
 
-  private void count(Histories each, Reversal document, List<DocumentVerdict> verdicts, Tally tally) {
+  private void count(
+      Histories each, Reversal document, List<DocumentVerdict> verdicts, Tally tally) {
     for (DocumentVerdict verdict : verdicts) {
       tally.add(verdict);
       if (!verdict.conflicts().isEmpty()) {

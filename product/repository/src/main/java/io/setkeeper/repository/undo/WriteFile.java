@@ -90,11 +90,13 @@ final class WriteFile implements AutoCloseable {
         long millis = in.readLong();
         String collection = in.readUTF();
         String uuid = in.readUTF();
-        DocumentWrite.Sender sender = new DocumentWrite.Sender(in.readUTF(), in.readLong(), in.readBoolean());
+        DocumentWrite.Sender sender =
+            new DocumentWrite.Sender(in.readUTF(), in.readLong(), in.readBoolean());
         RawBsonDocument body = document(in);
         RawBsonDocument key = type == EventType.UPDATE ? document(in) : body;
         to.accept(
-            new DocumentWrite(at, millis, type, collection, uuid, sender, key, body, in.readBoolean()));
+            new DocumentWrite(
+                at, millis, type, collection, uuid, sender, key, body, in.readBoolean()));
       }
     }
   }

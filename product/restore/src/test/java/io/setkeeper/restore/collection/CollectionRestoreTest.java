@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.setkeeper.authoring.create.ExampleSet;
+import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.keys.Labels;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.engine.ProcedureFixture;
 import io.setkeeper.engine.StepResult;
+import io.setkeeper.kubernetes.history.HistoryAnnotation;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
@@ -43,8 +45,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
-import io.setkeeper.core.keys.Annotations;
-import io.setkeeper.kubernetes.history.HistoryAnnotation;
 
 /** The CLI's side of a collection restore, for the set of {@code create} on a fake API server. */
 class CollectionRestoreTest {
@@ -130,13 +130,18 @@ class CollectionRestoreTest {
     assertThat(results.toString())
         .containsSubsequence("RESUMING", "Copying", "Done", "restored 2 documents");
     kube.delete(pod);
- Ref history = Ref.to(Kind.LEASE, pod.namespace(), "shop-setkeeper");
- assertThat(HistoryAnnotation.read(Meta.annotation(kube.find(history).orElseThrow(), Annotations.HISTORY)).toString()).contains("Restore of collections ended", "restored 2 documents");
- kube.delete(history);
- assertThat(api.stored()).isEqualTo(before); }
+    Ref history = Ref.to(Kind.LEASE, pod.namespace(), "shop-setkeeper");
+    assertThat(
+            HistoryAnnotation.read(
+                    Meta.annotation(kube.find(history).orElseThrow(), Annotations.HISTORY))
+                .toString())
+        .contains("Restore of collections ended", "restored 2 documents");
+    kube.delete(history);
+    assertThat(api.stored()).isEqualTo(before);
+  }
 
-@ParameterizedTest
-@CsvSource({
+  @ParameterizedTest
+  @CsvSource({
     "'restored 2 documents, with options and indexes', true",
     "inserted 2 missing documents, false"
   })
