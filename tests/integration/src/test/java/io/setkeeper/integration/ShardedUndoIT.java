@@ -84,12 +84,8 @@ class ShardedUndoIT {
   }
 
   private MongoClient connect(String ref) {
+    String user = "mongodb://setkeeper:" + set.secret("shop-auth", "password") + "@";
     return MongoClients.create(
-        setkeeper
-            .ok("uri", ref, "--login")
-            .lines()
-            .filter(it -> it.startsWith("mongodb:"))
-            .findFirst()
-            .orElseThrow());
+        setkeeper.ok("uri", ref).replaceFirst("(?s).*mongodb://(\\S+).*", user + "$1"));
   }
 }
