@@ -242,7 +242,7 @@ public final class UndoRun {
         .map(it ->
             "setkeeper undo %s %s%s"
                 .formatted(ShellWord.of(it.toString()), deployment.ref(), options()))
-        .ifPresent(it -> println("To take the writes of this run back:  " + it));
+        .ifPresent(it -> println("To take the writes of this run back: " + it));
     removeWorker();
     return hasConflicts;
   }

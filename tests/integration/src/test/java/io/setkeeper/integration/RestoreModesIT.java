@@ -112,7 +112,7 @@ class RestoreModesIT {
       assertThat(shop.orders().countDocuments(Filters.eq(77))).isZero();
       JsonNode inserts = shop.event("50 documents inserted.*", "--inserts");
       assertThat(said)
-          .contains("this run back:  setkeeper undo " + inserts.path("event").asString());
+          .contains("this run back: setkeeper undo " + inserts.path("event").asString());
     }
   }
 

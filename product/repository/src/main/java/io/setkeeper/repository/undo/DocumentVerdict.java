@@ -66,7 +66,11 @@ record DocumentVerdict(
     for (int i = 0; i < documents.size(); i++) {
       Optional<BsonValue> current = documents.get(i).current;
       if (current.isEmpty()) {
-        absent = i;
+        // Of several deleted ones, an insert that restores one continues that.
+        absent =
+            absent < 0 || FieldPath.ROOT.has(Optional.of(write.body()), documents.get(i).target)
+                ? i
+                : absent;
       } else if (write.isOld() && FieldPath.isSame(write.body(), current.get())) {
         return i;
       } else if (write.type() != EventType.INSERT && write.addresses(current.get())) {
