@@ -59,7 +59,7 @@ final class Connections implements AutoCloseable {
             new LiveOplog(shard.setName(), open(deployment.open(shard), shard), collections));
       }
     }
-    return oplogs;
+    return List.copyOf(oplogs);
   }
 
   private LiveDeployment open(MongoDeployment part, MongoSet withUsers)

@@ -32,7 +32,7 @@ public final class UpdateDiff {
     }
     List<String> paths = new ArrayList<>();
     addFields(update.getDocument(DIFF, new BsonDocument()), "", paths);
-    return paths;
+    return List.copyOf(paths);
   }
 
   private static void addFields(BsonDocument diff, String prefix, List<String> paths) {

@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -99,7 +100,8 @@ final class UndoFixture implements AutoCloseable {
    */
   EventId accident(EventType type, Runnable writes) {
     BsonTimestamp before =
-        oplog().find().sort(Sorts.descending("$natural")).first().getTimestamp("ts");
+        Objects.requireNonNull(oplog().find().sort(Sorts.descending("$natural")).first())
+            .getTimestamp("ts");
     writes.run();
     return FoundEvents.in(oplog().find(Filters.gt("ts", before))).stream()
         .filter(it -> it.type() == type && it.origin() == OplogEvent.Origin.CLIENT)
