@@ -61,9 +61,10 @@ record FieldPath(List<String> names) {
       return List.copyOf(one.asDocument().keySet()).equals(List.copyOf(other.asDocument().keySet()))
           && areSame(one.asDocument().values(), other.asDocument().values());
     }
-    return one.isArray() && other.isArray()
-        ? areSame(one.asArray(), other.asArray())
-        : one.equals(other);
+    if (one.isArray() && other.isArray()) {
+      return areSame(one.asArray(), other.asArray());
+    }
+    return one.equals(other);
   }
 
   private static boolean areSame(Collection<BsonValue> one, Collection<BsonValue> other) {

@@ -69,8 +69,8 @@ class UndoMutantsIT {
         new Mutant(
             "types come back",
             "FieldPath",
-            ": one.equals(other)",
-            ": one.isNumber() && other.isNumber() || one.equals(other)"),
+            "return one.equals(other)",
+            "return one.isNumber() && other.isNumber() || one.equals(other)"),
         new Mutant(
             "missing is not null",
             "Statement",
