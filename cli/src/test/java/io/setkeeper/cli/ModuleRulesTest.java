@@ -162,6 +162,7 @@ class ModuleRulesTest {
                       "io.setkeeper.repository.",
                       "com.mongodb.",
                       "org.bson.",
+                      "javax.crypto.",
                       "org.slf4j.")),
               Map.entry(
                   "observe",

@@ -18,6 +18,7 @@ import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.PodInfo;
 import io.setkeeper.status.SetStatus.Issue;
 import io.setkeeper.status.migration.SourceDryRun;
+import io.setkeeper.status.problem.DisplayedState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -40,7 +40,9 @@ class ReadmeIT {
   @Needs({Need.MONGOD, Need.RESTIC, Need.MONGOSH})
   void theReadmesBadUpdateIsUndoneByThePrintedCommand(@TempDir Path directory) throws IOException {
     String accident =
-        Printed.block(Files.readString(Readme.named("README.md").file()), "updateMany");
+        Printed.blocks(Files.readString(Readme.named("README.md").file()), "shell")
+            .findFirst()
+            .orElseThrow();
     assertThat(Files.readString(Readme.named("README.zh-CN.md").file())).contains(accident);
 
     type(

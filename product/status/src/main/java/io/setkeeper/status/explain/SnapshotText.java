@@ -9,7 +9,7 @@ import io.setkeeper.core.state.PeerView;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.state.StatefulSetView;
-import io.setkeeper.status.DisplayedState;
+import io.setkeeper.status.problem.DisplayedState;
 import io.setkeeper.system.Columns;
 import java.util.ArrayList;
 import java.util.List;

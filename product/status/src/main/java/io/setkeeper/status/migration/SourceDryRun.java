@@ -15,7 +15,7 @@ import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Pod;
 import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.remote.cluster.PodInfo;
-import io.setkeeper.status.DisplayedState;
+import io.setkeeper.status.problem.DisplayedState;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

@@ -64,12 +64,12 @@ class BackupsPanelIT {
       set.cli().ok((words + " --dry-run").split(" "));
 
       Path repository = set.backups().repository();
-      Path away = Files.move(repository, repository.resolveSibling("away"));
+      Path moved = Files.move(repository, repository.resolveSibling("moved"));
       var _ = set.orders().add("unsaved");
       browser.awaitText("#backups", "Backup problem");
       assertThat(browser.texts("#backups > p").getFirst()).startsWith("It is unknown whether");
       browser.shoot("sandbox-no-repository", "#backups");
-      Files.move(away, repository);
+      Files.move(moved, repository);
       browser.awaitText("#backups", "can be restored to any point in time");
       browser.awaitText(".events li", "Backups resumed");
       assertThat(browser.errors()).isEmpty();

@@ -1,4 +1,4 @@
-package io.setkeeper.status;
+package io.setkeeper.status.problem;
 
 import io.setkeeper.core.state.AccessFailure;
 import io.setkeeper.core.state.Member;
