@@ -104,8 +104,11 @@ final class Attribution {
 
   /** Whether it would belong to the event, if it had been made during it. */
   boolean resemblesAccident(DocumentWrite write) {
-    if (!isNear(write) || write.sender().isPlain()) {
-      return isNear(write) && burst.delivery() == Delivery.PLAIN;
+    if (!isNear(write)) {
+      return false;
+    }
+    if (write.sender().isPlain()) {
+      return burst.delivery() == Delivery.PLAIN;
     }
     Batch batch = large.get(write.sender().batch());
     return switch (burst.delivery()) {

@@ -49,7 +49,10 @@ final class Histories implements AutoCloseable {
     BsonValue id = write.id();
     if (touched.mayContain(id)) {
       add(write);
-      loaded.getOrDefault(id, new ArrayList<>()).add(write);
+      List<DocumentWrite> inMemory = loaded.get(id);
+      if (inMemory != null) {
+        inMemory.add(write);
+      }
     }
   }
 
