@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.mongodb.MongoSecurityException;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
+import com.mongodb.client.MongoCollection;
 import com.mongodb.client.model.Filters;
 import com.mongodb.client.model.Updates;
 import io.setkeeper.fixture.Backups;
@@ -57,12 +58,15 @@ class RestoreModesIT {
   /** It runs first, because it does not need the next report of the backups. */
   @Test
   @Order(1)
-  void aCollectionIsRestoredUnderAnotherNameBesideTheOriginal() {
-    setkeeper.ok("restore", "--collection=shop.orders", "--as=shop.before", "--to=" + time);
-
+  void theMissingDocumentsAreRestoredIntoAnotherCollectionBesideTheOriginal() {
     try (MongoClient client = set.connect()) {
-      assertThat(client.getDatabase("shop").getCollection("before").distinct("_id", String.class))
-          .containsExactly("wanted");
+      MongoCollection<Document> other = client.getDatabase("shop").getCollection("other");
+      other.insertOne(new Document("_id", "own"));
+
+      setkeeper.ok(
+          "restore", "--collection=shop.orders", "--as=shop.other", "--missing", "--to=" + time);
+
+      assertThat(other.distinct("_id", String.class)).containsExactlyInAnyOrder("own", "wanted");
       assertThat(Orders.of(client).distinct("_id", String.class))
           .containsExactlyInAnyOrder("wanted", "accident");
     }
