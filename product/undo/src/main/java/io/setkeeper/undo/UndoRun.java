@@ -15,6 +15,7 @@ import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.repository.collection.CollectionInfo;
 import io.setkeeper.repository.collection.LiveDeployment;
 import io.setkeeper.repository.log.EventId;
+import io.setkeeper.repository.log.OplogEvent.Delivery;
 import io.setkeeper.repository.log.OplogEvent.EventType;
 import io.setkeeper.repository.report.ReportText;
 import io.setkeeper.repository.undo.Evidence;
@@ -202,16 +203,20 @@ public final class UndoRun {
               + workerAdvice());
     }
     plan.forEach(it -> it.table(event.type()).forEach(this::println));
+    ReportText text = new ReportText(clock.instant(), clock.getZone());
+    String period =
+        "from %s to %s. To narrow it, use %s--since or --until."
+            .formatted(
+                text.words(event.event().time()),
+                text.words(event.event().end()),
+                event.type() == EventType.UPDATE ? "--field, " : "");
     if (!doubts.isEmpty()) {
-      ReportText text = new ReportText(clock.instant(), clock.getZone());
       println("Warning: the oplog does not show exactly which writes belong to the accident.");
       doubts.forEach(it -> println("  " + it + "."));
-      println(
-          "  The event lasted from %s to %s. To narrow it, use %s--since or --until."
-              .formatted(
-                  text.words(event.event().time()),
-                  text.words(event.event().end()),
-                  event.type() == EventType.UPDATE ? "--field, " : ""));
+      println("  The event lasted " + period);
+    } else if (event.burst().orElseThrow().delivery() == Delivery.PLAIN) {
+      // Two such commands at the same time, with the same fields, look like one.
+      println("The event includes any command of the same kind that the application ran " + period);
     }
   }
 

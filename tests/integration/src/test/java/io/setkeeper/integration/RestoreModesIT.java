@@ -84,7 +84,8 @@ class RestoreModesIT {
       JsonNode event = shop.event("200 documents updated.*: state");
 
       assertThat(setkeeper.ok(Accidents.command(event, "--dry-run")))
-          .containsPattern("state +200 +199 +1");
+          .containsPattern("state +200 +199 +1")
+          .contains("To narrow it, use --field, --since or --until");
       assertThat(setkeeper.run(Accidents.command(event)).all()).contains("add --yes");
       assertThat(shop.count("cancelled")).containsExactly(200L);
       Run undo = setkeeper.run(Accidents.command(event, "--yes", "--save-to=" + set.directory()));

@@ -7,9 +7,8 @@ import io.setkeeper.repository.collection.CatalogReader;
 import io.setkeeper.repository.collection.CollectionInfo;
 import io.setkeeper.repository.collection.CollectionName;
 import io.setkeeper.repository.collection.LiveDeployment;
-import io.setkeeper.system.Poll;
+import io.setkeeper.system.ProgressLines;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -34,7 +33,7 @@ final class DocumentCopy {
 
   private static final int BATCH_BYTES = 4 << 20;
   private static final int BATCH_DOCUMENTS = 5_000;
-  private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(10);
+
   private static final int DUPLICATE_KEY = 11000;
   private static final Pattern INDEX = Pattern.compile(" index: (.+?) (?:dup key|collation):");
 
@@ -72,7 +71,7 @@ final class DocumentCopy {
   /** Copies in natural order, which matters for a capped collection. */
   Counts run(Consumer<String> out) throws InterruptedException {
     long total = source.estimatedDocumentCount();
-    Poll progress = Poll.of(Duration.ZERO, PROGRESS_INTERVAL);
+    ProgressLines progress = new ProgressLines(out);
     List<RawBsonDocument> batch = new ArrayList<>();
     long bytes = 0;
     try (MongoCursor<RawBsonDocument> cursor =
@@ -84,18 +83,7 @@ final class DocumentCopy {
           copy(batch);
           batch.clear();
           bytes = 0;
-          if (progress.isOver()) {
-            total = Math.max(total, read + 1);
-            out.accept(
-                "%s: %s %d of %d documents (%d%%)"
-                    .formatted(
-                        source.getNamespace(),
-                        onlyMissing ? "checked" : "copied",
-                        read,
-                        total,
-                        100 * read / total));
-            progress = Poll.of(Duration.ZERO, PROGRESS_INTERVAL);
-          }
+          progress.tell(() -> progress(Math.max(total, read + 1)));
         }
         batch.add(document);
         bytes += size;
@@ -103,6 +91,12 @@ final class DocumentCopy {
     }
     copy(batch);
     return new Counts(read, inserted, differing, rejected);
+  }
+
+  private String progress(long total) {
+    String done = onlyMissing ? "checked" : "copied";
+    return "%s: %s %d of %d documents (%d%%)"
+        .formatted(source.getNamespace(), done, read, total, 100 * read / total);
   }
 
   private void copy(List<RawBsonDocument> batch) throws InterruptedException {

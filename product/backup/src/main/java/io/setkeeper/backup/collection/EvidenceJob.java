@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.bson.BsonDocument;
 
 /**
@@ -53,14 +52,9 @@ record EvidenceJob(RestoredData data, Path directory, Path work, Consumer<String
 
   /** The config servers have no documents. */
   private List<ArchiveSource> archives(EventId event) {
-    String parts = data.settings().environment().get(WorkerProtocol.PARTS);
-    if (parts == null) {
-      return List.of(archive("", data.settings().of(), event));
-    }
-    return Stream.of(parts.split(" ", -1))
-        .skip(1)
-        .map(it -> it.split("=", 2))
-        .map(it -> archive(it[1], it[0], event))
+    return data.parts().stream()
+        .skip(data.isSharded() ? 1 : 0)
+        .map(it -> archive(it.set(), it.of(), event))
         .toList();
   }
 

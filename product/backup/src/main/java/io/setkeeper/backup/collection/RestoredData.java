@@ -54,7 +54,7 @@ record RestoredData(
    * @param of its StatefulSet, as {@code namespace/name}
    * @param set its name; empty outside a sharded cluster
    */
-  private record Part(String of, String set, HostPort host, Path files) {
+  record Part(String of, String set, HostPort host, Path files) {
     String address() {
       return set + "/" + host;
     }
@@ -185,12 +185,12 @@ record RestoredData(
         client, isSharded() ? Optional.empty() : Optional.of(new DeferredIndexes(client)));
   }
 
-  private boolean isSharded() {
+  boolean isSharded() {
     return settings.environment().containsKey(WorkerProtocol.PARTS);
   }
 
   /** The addresses are written into the files, so they are chosen once. */
-  private List<Part> parts() {
+  List<Part> parts() {
     String[] sets =
         settings
             .environment()

@@ -3,6 +3,7 @@ package io.setkeeper.repository.undo;
 import io.setkeeper.repository.collection.CollectionName;
 import io.setkeeper.repository.log.EventId;
 import io.setkeeper.repository.log.OplogEvent;
+import io.setkeeper.system.ProgressLines;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,7 +27,7 @@ final class EvidenceCollector {
   private final Optional<OldDocuments> old;
   private final WriteFile all;
   private final WriteFile selected;
-  private final Progress progress;
+  private final ProgressLines progress;
   private final Attribution attribution;
   private final GridFs gridFs = new GridFs();
 
@@ -47,7 +48,7 @@ final class EvidenceCollector {
     this.old = old;
     this.all = all;
     this.selected = selected;
-    this.progress = new Progress(out);
+    this.progress = new ProgressLines(out);
     this.attribution = new Attribution(event);
   }
 

@@ -1,12 +1,8 @@
 package io.setkeeper.repository.undo;
 
-import com.mongodb.client.model.Aggregates;
-import com.mongodb.client.model.Filters;
 import io.setkeeper.repository.collection.CollectionName;
-import io.setkeeper.repository.collection.LiveDeployment;
 import io.setkeeper.repository.log.EventId;
 import io.setkeeper.repository.log.OplogEvent.EventType;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -14,9 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bson.BsonDocument;
-import org.bson.BsonNumber;
 import org.bson.BsonValue;
-import org.bson.conversions.Bson;
 
 /**
  * The files that an event in a GridFS bucket has inserted or deleted. A file's document and its
@@ -48,29 +42,6 @@ final class GridFs {
   /** The {@code _id} of the file to which a document of a bucket belongs. */
   static Optional<BsonValue> fileOf(String collection, BsonDocument document) {
     return Optional.ofNullable(document.get(hasChunks(collection) ? "files_id" : "_id"));
-  }
-
-  /** The {@code _id}s of those files whose chunks are not all in the running collection. */
-  static List<BsonValue> incomplete(
-      List<BsonDocument> files, LiveDeployment live, CollectionName chunks)
-      throws InterruptedException {
-    List<Bson> count =
-        List.of(
-            Aggregates.match(
-                Filters.in("files_id", files.stream().map(it -> it.get("_id")).toList())),
-            Aggregates.sortByCount("$files_id"));
-    Map<BsonValue, Long> found = new HashMap<>();
-    live.retry(it -> it.documents(chunks).aggregate(count).into(new ArrayList<>()))
-        .forEach(it -> found.put(it.get("_id"), it.getNumber("count").longValue()));
-    return files.stream()
-        .filter(it ->
-            it.get("length") instanceof BsonNumber length
-                && it.get("chunkSize") instanceof BsonNumber size
-                && size.longValue() > 0
-                && found.getOrDefault(it.get("_id"), 0L)
-                    < Math.ceilDiv(length.longValue(), size.longValue()))
-        .map(it -> it.get("_id"))
-        .toList();
   }
 
   /** Notes the file of a chunk, which the entry of its delete does not name. */

@@ -1,5 +1,6 @@
 package io.setkeeper.repository.undo;
 
+import io.setkeeper.core.state.Plural;
 import io.setkeeper.repository.collection.CollectionName;
 import io.setkeeper.repository.log.OplogEvent.EventType;
 import java.util.ArrayList;
@@ -103,7 +104,7 @@ public final class Tally {
     List<String> lines = new ArrayList<>();
     lines.add(
         "%s: the event has %s %s"
-            .formatted(collection, participle(type), count(documents, "document")));
+            .formatted(collection, participle(type), Plural.grouped(documents, "document")));
     lines.add(form.formatted("FIELD", "CHANGED", "TO REVERT", "CONFLICTS"));
     for (Map.Entry<FieldPath, Field> row : rows) {
       Field it = row.getValue();
@@ -129,17 +130,14 @@ public final class Tally {
   public String summary() {
     String reverted =
         "%s: reverted %s of %s"
-            .formatted(collection, number(documents - inConflict), count(documents, "document"));
+            .formatted(
+                collection, number(documents - inConflict), Plural.grouped(documents, "document"));
     if (conflicts.isEmpty()) {
       return reverted;
     }
     return conflicts.entrySet().stream()
         .map(it -> number(it.getValue()) + " " + it.getKey().words)
         .collect(Collectors.joining(", ", reverted + " completely. Conflicts: ", ""));
-  }
-
-  private static String count(long number, String thing) {
-    return number(number) + " " + thing + (number == 1 ? "" : "s");
   }
 
   private static String number(long number) {

@@ -9,13 +9,13 @@ import io.setkeeper.repository.collection.CollectionName;
 import io.setkeeper.repository.collection.LiveDeployment;
 import io.setkeeper.repository.log.EventId;
 import io.setkeeper.repository.log.OplogEvent.EventType;
+import io.setkeeper.system.ProgressLines;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -24,7 +24,6 @@ import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -42,8 +41,8 @@ import org.bson.RawBsonDocument;
  * also one that has restored the wrong value, and the {@link Statement} has a condition for those
  * that follow. If that fails, the oplog shows why, and the next verdict has only the other paths.
  *
- * <p>A GridFS file is reverted whole or not at all. Its document is inserted after its chunks, and
- * deleted before them, so no client finds an incomplete file.
+ * <p>The document of a GridFS file is inserted after its chunks, and deleted before them, so no
+ * client finds an incomplete file.
  */
 public final class Undo implements AutoCloseable {
   private static final long PART_BYTES = 48L << 20;
@@ -60,11 +59,11 @@ public final class Undo implements AutoCloseable {
   private final Evidence evidence;
   private final UndoScope scope;
   private final LiveDeployment live;
-  private final Progress progress;
+  private final ProgressLines progress;
   private final SequencedMap<String, Histories> histories = new LinkedHashMap<>();
   private final Map<String, String> uuids = new HashMap<>();
   private final List<OplogFollower> oplogs = new ArrayList<>();
-  private final Set<BsonValue> filesInConflict = new HashSet<>();
+  private final HeldFiles held;
   private final NavigableSet<BsonTimestamp> ownSpan = new TreeSet<>();
   private long written;
   private boolean hasRejections;
@@ -84,7 +83,8 @@ public final class Undo implements AutoCloseable {
     this.evidence = evidence;
     this.scope = scope;
     this.live = live;
-    this.progress = new Progress(out);
+    this.held = new HeldFiles(event);
+    this.progress = new ProgressLines(out);
   }
 
   /**
@@ -123,7 +123,7 @@ public final class Undo implements AutoCloseable {
           each,
           batch -> {
             for (Reversal document : batch) {
-              boolean isHeld = isHeld(each, document);
+              boolean isHeld = held.has(each, document);
               count(
                   each,
                   document,
@@ -190,19 +190,8 @@ public final class Undo implements AutoCloseable {
   }
 
   private void revert(Histories each, List<Reversal> batch) throws InterruptedException {
-    if (event.type() == EventType.DELETE
-        && histories.size() > 1
-        && !GridFs.hasChunks(each.collection().collection())) {
-      List<BsonDocument> files =
-          batch.stream()
-              .flatMap(it -> it.verdicts().stream())
-              .filter(it -> it.current().isEmpty())
-              .flatMap(it -> it.target().stream())
-              .map(BsonValue::asDocument)
-              .toList();
-      filesInConflict.addAll(
-          GridFs.incomplete(files, live, histories.lastEntry().getValue().collection()));
-    }
+    held.addIncomplete(each, batch, live);
+    // A drop is not among the writes that the oplog's followers pass on.
     CollectionInfo into = current(each);
     catchUp();
     while (true) {
@@ -234,7 +223,7 @@ public final class Undo implements AutoCloseable {
     SequencedMap<Reversal, Statement> round = new LinkedHashMap<>();
     int bytes = 0;
     for (Reversal document : batch) {
-      Optional<Statement> next = isHeld(each, document) ? Optional.empty() : document.next(into);
+      Optional<Statement> next = held.has(each, document) ? Optional.empty() : document.next(into);
       while (next.isPresent() && next.get().bytes() > LARGEST_STATEMENT) {
         document.rejected(Conflict.Cause.REJECTED);
         next = document.next(into);
@@ -320,7 +309,7 @@ public final class Undo implements AutoCloseable {
     for (DocumentVerdict verdict : verdicts) {
       tally.add(verdict);
       if (!verdict.conflicts().isEmpty()) {
-        fileOf(each, document).ifPresent(filesInConflict::add);
+        held.addFileOf(each, document);
       }
     }
   }
@@ -346,19 +335,6 @@ public final class Undo implements AutoCloseable {
     for (OplogFollower oplog : oplogs) {
       oplog.catchUp();
     }
-  }
-
-  /** Whether a document belongs to a GridFS file of which another part has a conflict. */
-  private boolean isHeld(Histories each, Reversal document) {
-    return !filesInConflict.isEmpty()
-        && fileOf(each, document).filter(filesInConflict::contains).isPresent();
-  }
-
-  private Optional<BsonValue> fileOf(Histories each, Reversal document) {
-    return each.of(document.id()).stream()
-        .filter(it -> histories.size() > 1 && it.type() == EventType.INSERT)
-        .findFirst()
-        .flatMap(it -> GridFs.fileOf(it.collection(), it.body()));
   }
 
   /** The running collection, if it is still the one that the event has changed. */

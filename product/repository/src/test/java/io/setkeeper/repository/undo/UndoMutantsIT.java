@@ -144,7 +144,7 @@ class UndoMutantsIT {
             "UndoScope",
             "since.filter(second::isBefore).isEmpty()",
             "true"),
-        new Mutant("a GridFS file is whole", "Undo", "!filesInConflict.isEmpty()", "false"));
+        new Mutant("a GridFS file is whole", "HeldFiles", "!files.isEmpty()", "false"));
   }
 
   @ParameterizedTest

@@ -1,5 +1,6 @@
 package io.setkeeper.status.backup.log;
 
+import io.setkeeper.core.state.Plural;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.repository.log.EventId;
 import io.setkeeper.repository.log.OplogEvent;
@@ -7,7 +8,6 @@ import io.setkeeper.repository.log.OplogEvent.Origin;
 import io.setkeeper.repository.report.ReportText;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -67,8 +67,7 @@ record EventText(OplogEvent event, Optional<EventId> id, Optional<String> comman
   }
 
   private String count(String thing) {
-    return String.format(
-        Locale.ROOT, "%,d %s%s", event.count(), thing, event.count() == 1 ? "" : "s");
+    return Plural.grouped(event.count(), thing);
   }
 
   private String duration() {
