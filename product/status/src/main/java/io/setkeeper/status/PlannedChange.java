@@ -74,7 +74,8 @@ record PlannedChange(
       case Mongod.InSet own ->
           isStarting(own.state())
               || primary.peer(member.id()).filter(it -> isStarting(it.state())).isPresent()
-              || desired().anyMatch(it -> it.id() == member.id() && it.voting());
+              || (own.state() == MemberState.SECONDARY
+                  && desired().anyMatch(it -> it.id() == member.id() && it.voting()));
     };
   }
 

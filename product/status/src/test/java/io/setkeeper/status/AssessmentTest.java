@@ -228,6 +228,11 @@ class AssessmentTest {
     assertThat(status(syncing).isChanging()).isFalse();
     answers.put("db-2", new Mongod.Unknown("connection refused", true));
     assertThat(status(syncing, answers).isChanging()).isFalse();
+
+    Third stuck = new Third(MemberState.RECOVERING, 0, 0, 0, 1);
+    IntStream.range(0, 3)
+        .forEach(id -> answers.put("db-" + id, mongod(id, members, stuck.state(), 0)));
+    assertThat(status(stuck, answers).isChanging()).isFalse();
   }
 
   @Test

@@ -46,7 +46,7 @@ final class ArchiveTrouble {
   }
 
   private void report() {
-    catalog.hasTrouble(
+    catalog.hasArchiveTrouble(
         causes.getOrDefault(
             Step.SAVING,
             causes.containsKey(Step.READING)

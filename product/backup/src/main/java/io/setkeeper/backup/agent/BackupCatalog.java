@@ -60,6 +60,11 @@ final class BackupCatalog {
   private Backups backups = Backups.NONE;
   private Optional<String> current = Optional.empty();
   private String trouble = "";
+
+  /** The trouble that remains when that of the archive is over. */
+  private String ownTrouble = "";
+
+  private boolean isArchiveTroubled;
   private String snapshotFault = "";
   private BaseBackupProgress progress = BaseBackupProgress.NONE;
   private Optional<Topology> topology = Optional.empty();
@@ -118,6 +123,7 @@ final class BackupCatalog {
     failing.clear();
     maintenanceFaults.clear();
     trouble = "";
+    ownTrouble = "";
     onDuty = true;
     report();
   }
@@ -214,6 +220,7 @@ final class BackupCatalog {
     onTrial = List.of(copy.id());
     lastOwn = copy.id();
     trouble = "";
+    ownTrouble = "";
     report();
   }
 
@@ -262,6 +269,15 @@ final class BackupCatalog {
   /** Notes what keeps the next base backup from being made; empty if nothing does any more. */
   synchronized void hasTrouble(String now) {
     trouble = now;
+    // While the archive has trouble too, the cause is usually the same.
+    ownTrouble = isArchiveTroubled ? "" : now;
+    report();
+  }
+
+  /** Notes what keeps the oplog from the repository; empty if nothing does any more. */
+  synchronized void hasArchiveTrouble(String now) {
+    isArchiveTroubled = !now.isEmpty();
+    trouble = isArchiveTroubled ? now : ownTrouble;
     report();
   }
 

@@ -94,6 +94,10 @@ public record SeedJob(BackupSettings settings, Path work, Consumer<String> out) 
   }
 
   private void prepare(RunningSet set, long interrupted) throws InterruptedException {
+    // Its members have no data yet, and no user that could ask them.
+    if (settings.value(STATE, "").equals("initiating")) {
+      throw new InitialSyncNeeded("the set is new");
+    }
     if (interrupted > MOST_INTERRUPTED) {
       throw new InitialSyncNeeded("seeding was interrupted %d times".formatted(interrupted));
     }

@@ -114,6 +114,18 @@ class BackupCatalogTest {
   }
 
   @Test
+  void aFailedBaseBackupIsStillReportedAfterAnOutageOfTheArchive() {
+    catalog.begin(archivedTo(10), Optional.of(SET));
+    catalog.hasTrouble("the disk is full");
+
+    catalog.hasArchiveTrouble("the repository is delayed");
+    assertThat(catalog.state().trouble()).isEqualTo("the repository is delayed");
+    catalog.hasArchiveTrouble("");
+
+    assertThat(catalog.state().trouble()).isEqualTo("the disk is full");
+  }
+
+  @Test
   void anEarlierSetIsOfferedUntilAPersonHasDeletedItsBackups() {
     Window earlier = new Window(at(0).seconds(), at(59).seconds());
     Window present = new Window(at(100).seconds(), at(159).seconds());

@@ -109,6 +109,12 @@ class SeedVolumeTest {
     assertThat(data.toFile().list()).containsExactlyInAnyOrderElementsOf(FILES);
   }
 
+  @Test
+  void aMemberOfANewSetAsksNoOtherMember() throws Exception {
+    assertThat(job("initiating", new ArrayList<>()).seed(List::of).line())
+        .endsWith("the set is new");
+  }
+
   private SeedVolume prepared() throws IOException {
     SeedVolume volume = new SeedVolume(data, new DataOwner(Optional.empty()));
     var _ = volume.begin();

@@ -67,7 +67,9 @@ class BackupsPanelIT {
       Path moved = Files.move(repository, repository.resolveSibling("moved"));
       var _ = set.orders().add("unsaved");
       browser.awaitText("#backups", "Backup problem");
-      assertThat(browser.texts("#backups > p").getFirst()).startsWith("It is unknown whether");
+      // An upload that is still being repeated says nothing of the earlier backups. A listing does.
+      browser.until(() ->
+          assertThat(browser.texts("#backups > p").getFirst()).startsWith("It is unknown whether"));
       browser.shoot("sandbox-no-repository", "#backups");
       Files.move(moved, repository);
       browser.awaitText("#backups", "can be restored to any point in time");

@@ -23,6 +23,7 @@ import io.setkeeper.web.SetList;
 import io.setkeeper.web.WebServer;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -342,7 +343,7 @@ class PageStatesIT {
     browser.useTimeZone("America/New_York");
     show(PageState.named("backup-gaps").answer());
     String restore = "setkeeper restore statefulset/orders -n shop --context prod --to ";
-    browser.awaitText("#restore code", restore + "2026-12-10T03:30:00-05:00");
+    browser.awaitText("#restore code", restore + "latest");
     browser.awaitText("#backups .periods", "from 8 Dec 21:30:00 to 10 Dec 03:30:00");
     browser.awaitText("#backups .legend", "Times in America/New_York");
 
@@ -357,6 +358,13 @@ class PageStatesIT {
 
     browser.enter("#restore input", "");
     browser.awaitText("#restore", "Enter a date and a time");
+
+    long repeatedHour = Instant.parse("2026-11-01T06:30:00Z").getEpochSecond();
+    assertThat(
+            browser.run(
+                "return import('./views/restore.js').then(it => it.typedTime('2026-11-01T01:30:05', %d))"
+                    .formatted(repeatedHour)))
+        .isEqualTo(repeatedHour + 5);
   }
 
   @Test

@@ -12,7 +12,7 @@ export const moment = seconds => `${day(seconds)} ${second(seconds)}`;
 export const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
 
 /** The offset from UTC that the zone has at a time, such as +05:30. */
-function offset(seconds) {
+export function offset(seconds) {
   const minutes = -new Date(seconds * 1000).getTimezoneOffset();
   return `${minutes < 0 ? '-' : '+'}${new Date(Math.abs(minutes) * 60_000).toISOString().slice(11, 16)}`;
 }
