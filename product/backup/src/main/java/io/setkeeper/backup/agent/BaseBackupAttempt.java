@@ -93,7 +93,9 @@ record BaseBackupAttempt(
       } finally {
         Duration locked = watch.end();
         LOG.info("Unlocked: the mongod was locked for {} ms", locked.toMillis());
-        catalog.hasProgress(it -> it.withPause(Optional.of(locked).filter(_ -> pauses)));
+        if (pauses) {
+          catalog.hasProgress(it -> it.plusPause(locked));
+        }
       }
     }
     awaitMajority(at);
@@ -180,6 +182,10 @@ record BaseBackupAttempt(
       // The closed connection lets the agent or the sidecar release the hold.
       LOG.info("The checkpoints can't be resumed yet: {}", FailureReason.of(e));
     }
+  }
+
+  boolean isSinceMongoDb7() {
+    return Versions.release(settings.program()).filter(it -> it.isSince(7, 0)).isPresent();
   }
 
   /** Writes a checkpoint, so that the one of the lock has little left to write. */

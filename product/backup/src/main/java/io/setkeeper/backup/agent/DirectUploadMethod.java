@@ -5,7 +5,6 @@ import io.setkeeper.backup.disk.DataFiles;
 import io.setkeeper.backup.disk.DiskSpace;
 import io.setkeeper.backup.disk.FileMirror;
 import io.setkeeper.backup.disk.MirrorProgress;
-import io.setkeeper.backup.mongod.Versions;
 import io.setkeeper.backup.restore.SpaceWatch;
 import io.setkeeper.backup.task.AbortedException;
 import io.setkeeper.backup.task.Interruption;
@@ -19,35 +18,36 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The base backup without a local copy of the data. The small files are copied under a short lock,
- * and restic reads the large tables from the member's volume while checkpoints are suspended.
- * {@link FileMirror#copyLargeTables} says why they still have the data of the lock.
+ * The base backup without a local copy of the data. The metadata is copied under a short lock, and
+ * restic reads the tables from the member's volume while checkpoints are suspended. {@link
+ * FileMirror#copyTables} says why they still have the data of the lock.
  *
  * <p>If checkpoints can't stay suspended, it leaves the backup to the {@link FileCopyMethod}. If
  * the work directory has no room for that, the member stays locked during the upload.
  *
  * @param data the directory of the member's files
  * @param free the free bytes of its volume
- * @param directory a directory for the small files
+ * @param directory a directory for the metadata
  * @param space the space in that directory
  */
 record DirectUploadMethod(Path data, LongSupplier free, Path directory, DiskSpace space)
     implements BaseBackupMethod {
-  static final String UPLOADING = "Uploading the large tables from the member's volume";
+  static final String UPLOADING = "Uploading the tables from the member's volume";
 
   private static final Logger LOG = LoggerFactory.getLogger(DirectUploadMethod.class);
   private static final int SHORT_LOCKS = 2;
   private static final String COPY = "a copy in the work directory, because ";
   private static final String NEARLY_FULL = "the member's volume is nearly full";
-  private static final String DROPPED = "a table was dropped during the upload";
 
-  /** The valid files of a lock, of which the large tables are in the repository. */
+  /** The valid files of a lock, of which the tables are in the repository. */
   private record Uploaded(Moment moment, PendingUpload tables) {}
 
   DirectUploadMethod(Path data, Path directory) {
@@ -73,9 +73,8 @@ record DirectUploadMethod(Path data, LongSupplier free, Path directory, DiskSpac
   /** Empty if the files are to be copied instead. */
   private Optional<Uploaded> upload(BaseBackupAttempt attempt, FileMirror mirror)
       throws InterruptedException {
-    Optional<String> obstacle = obstacle(mirror);
-    if (obstacle.isPresent()) {
-      explain(attempt, COPY + obstacle.get());
+    if (!PendingUpload.canBeCompletedIn(files())) {
+      explain(attempt, COPY + "the file system of the work directory rounds the times of files");
       return Optional.empty();
     }
     try {
@@ -94,17 +93,6 @@ record DirectUploadMethod(Path data, LongSupplier free, Path directory, DiskSpac
     }
   }
 
-  /** Why restic can't read the tables from the volume, even under a long lock. */
-  private Optional<String> obstacle(FileMirror mirror) {
-    if (mirror.countLargeTables() > PendingUpload.MOST_FILES) {
-      return Optional.of(
-          "the member has more than %d tables above 1 MB".formatted(PendingUpload.MOST_FILES));
-    }
-    return PendingUpload.canBeCompletedIn(files())
-        ? Optional.empty()
-        : Optional.of("the file system of the work directory rounds the times of files");
-  }
-
   private static void explain(BaseBackupAttempt attempt, String fallback) {
     LOG.warn("The base backup falls back to {}", fallback);
     attempt.catalog().hasProgress(it -> it.withFallback(fallback));
@@ -113,7 +101,7 @@ record DirectUploadMethod(Path data, LongSupplier free, Path directory, DiskSpac
   /** A second upload is faster, because the repository has most of the data by then. */
   private Uploaded withShortLocks(BaseBackupAttempt attempt, FileMirror mirror)
       throws InterruptedException {
-    if (Versions.release(attempt.settings().program()).filter(it -> it.isSince(7, 0)).isEmpty()) {
+    if (!attempt.isSinceMongoDb7()) {
       throw new AbortedException("MongoDB before 7.0 may not suspend its checkpoints");
     }
     for (int locks = 1; ; locks++) {
@@ -136,7 +124,7 @@ record DirectUploadMethod(Path data, LongSupplier free, Path directory, DiskSpac
       throws InterruptedException {
     prepare(attempt, mirror);
     return attempt.withoutCheckpoints(() -> {
-      Moment moment = attempt.whileLocked(it -> copySmallFiles(attempt, mirror, it));
+      Moment moment = attempt.whileLocked(it -> copyMetadata(attempt, mirror, it));
       return new Uploaded(moment, uploadTables(attempt, mirror, () -> checkHold(mirror)));
     });
   }
@@ -168,7 +156,7 @@ record DirectUploadMethod(Path data, LongSupplier free, Path directory, DiskSpac
                 }
               };
           try {
-            return copySmallFiles(attempt, mirror, isLocked)
+            return copyMetadata(attempt, mirror, isLocked)
                 && tables.add(uploadTables(attempt, mirror, checkLock));
           } catch (AbortedException e) {
             // The end of the lock may be the cause.
@@ -182,9 +170,9 @@ record DirectUploadMethod(Path data, LongSupplier free, Path directory, DiskSpac
   private void prepare(BaseBackupAttempt attempt, FileMirror mirror) throws InterruptedException {
     var _ = attempt.begin();
     var _ =
-        mirror.copyQuietSmallFiles(
+        mirror.copyQuietMetadata(
             new MirrorProgress(
-                "Copying the small files that don't change",
+                "Copying the metadata that doesn't change",
                 attempt.catalog()::hasStep,
                 files(),
                 () -> !Thread.currentThread().isInterrupted()));
@@ -192,14 +180,10 @@ record DirectUploadMethod(Path data, LongSupplier free, Path directory, DiskSpac
     attempt.checkpoint();
   }
 
-  private boolean copySmallFiles(
+  private boolean copyMetadata(
       BaseBackupAttempt attempt, FileMirror mirror, BooleanSupplier isLocked) {
-    return mirror.copySmallFiles(
-        new MirrorProgress(
-            "Copying the small files that have changed",
-            attempt.catalog()::hasStep,
-            files(),
-            isLocked));
+    return mirror.copyMetadata(
+        new MirrorProgress("Copying the metadata", attempt.catalog()::hasStep, files(), isLocked));
   }
 
   /**
@@ -209,28 +193,32 @@ record DirectUploadMethod(Path data, LongSupplier free, Path directory, DiskSpac
    */
   private PendingUpload uploadTables(BaseBackupAttempt attempt, FileMirror mirror, Runnable check)
       throws InterruptedException {
-    Map<String, Long> sizes = mirror.largeTables();
+    Map<String, Long> sizes = mirror.missingTables();
     attempt.catalog().hasStep(UPLOADING);
     List<PendingUpload> result = new ArrayList<>();
-    try {
-      SpaceWatch.of("the backup", files())
-          .during(
-              () -> result.add(PendingUpload.of(attempt.reporting(), data, sizes.keySet())), check);
-    } catch (BackupFailure e) {
-      // restic fails if a file vanishes just before it is opened.
-      if (sizes.keySet().stream().allMatch(it -> Files.exists(data.resolve(it)))) {
-        throw e;
-      }
-      throw new AbortedException(DROPPED);
-    }
-    if (!result.getFirst().has(sizes)) {
-      throw new AbortedException(DROPPED);
+    SpaceWatch.of("the backup", files())
+        .during(() -> result.add(PendingUpload.of(attempt.reporting(), data, sizes)), check);
+    Set<String> lacking = new TreeSet<>(sizes.keySet());
+    lacking.removeAll(result.getFirst().names());
+    if (!mirror.leaveOut(lacking)) {
+      throw incomplete(lacking);
     }
     return result.getFirst();
   }
 
+  /** No other attempt can help if this process may not read a table. */
+  private RuntimeException incomplete(Set<String> tables) {
+    for (String name : tables) {
+      Path file = data.resolve(name);
+      if (Files.exists(file) && !Files.isReadable(file)) {
+        return new BackupFailure("the file %s can't be read: permission denied".formatted(file));
+      }
+    }
+    return new AbortedException("restic could not read all of " + tables.iterator().next());
+  }
+
   private void save(BaseBackupAttempt attempt, Uploaded uploaded) throws InterruptedException {
-    attempt.catalog().hasStep("Uploading the small files");
+    attempt.catalog().hasStep("Uploading the metadata");
     Moment moment = uploaded.moment();
     Path sparse = directory.resolve(DiskSpace.SPARSE);
     try {
@@ -247,6 +235,6 @@ record DirectUploadMethod(Path data, LongSupplier free, Path directory, DiskSpac
   }
 
   private Path files() {
-    return directory.resolve("small");
+    return directory.resolve("metadata");
   }
 }

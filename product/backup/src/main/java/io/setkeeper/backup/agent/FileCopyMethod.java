@@ -9,6 +9,7 @@ import io.setkeeper.mongodb.CheckpointHold;
 import io.setkeeper.repository.history.BaseBackup;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -77,14 +78,15 @@ record FileCopyMethod(Path data, RestoreVerifier verifier, Path directory)
       if (moment.isPresent()) {
         return moment.get();
       }
-      LOG.warn("Copying again, because mongod wrote a checkpoint or its volume is nearly full");
+      LOG.warn(
+          "Copying again, because mongod wrote a checkpoint, deleted a table, or has little space");
     }
     return attempt.whileLocked(it ->
         mirror.copyChangedFiles(
             new MirrorProgress(CHANGED, attempt.catalog()::hasStep, files, it)));
   }
 
-  /** Copies the large tables after the lock. Empty if the lock's checkpoint has not lasted. */
+  /** Copies the tables after the lock. Empty if the lock's checkpoint has not lasted. */
   private Optional<BaseBackupAttempt.Moment> withShortLock(
       BaseBackupAttempt attempt, FileMirror mirror, Path files) throws InterruptedException {
     Function<BooleanSupplier, MirrorProgress> progress =
@@ -93,8 +95,12 @@ record FileCopyMethod(Path data, RestoreVerifier verifier, Path directory)
     BooleanSupplier mayHold =
         () -> !Thread.currentThread().isInterrupted() && data.toFile().getUsableSpace() > reserve;
     return attempt.withoutCheckpoints(() -> {
-      var moment = attempt.whileLocked(it -> mirror.copySmallFiles(progress.apply(it)));
-      boolean isComplete = mirror.copyLargeTables(progress.apply(mayHold));
+      var moment = attempt.whileLocked(it -> mirror.copyMetadata(progress.apply(it)));
+      if (!mirror.copyTables(progress.apply(mayHold))) {
+        return Optional.empty();
+      }
+      Set<String> missing = mirror.missingTables().keySet();
+      boolean isComplete = attempt.isSinceMongoDb7() ? mirror.leaveOut(missing) : missing.isEmpty();
       return isComplete ? Optional.of(moment) : Optional.empty();
     });
   }

@@ -122,7 +122,7 @@ final class LocalMember implements BaseBackupSource {
     checkOptions();
     repository.checkWritable();
     checkStable();
-    catalog.hasProgress(it -> it.withFallback(""));
+    catalog.hasProgress(it -> it.withFallback("").withPause(Optional.empty()));
     BaseBackupAttempt attempt =
         new BaseBackupAttempt(set, settings, mongod, role, repository, catalog, archiver, retries);
     for (BaseBackupMethod method : methods) {

@@ -37,10 +37,11 @@ public final class DataFiles {
 
   /**
    * What a base backup of a locked mongod does not need. The lock comes after a checkpoint, so the
-   * journal has nothing that the other files lack (measured).
+   * journal has nothing that the other files lack (measured). Sorts and index builds spill into
+   * {@code _tmp}, also under the lock, and an index build of a base backup starts again.
    */
   private static final Set<String> LEFT_OUT =
-      Set.of("journal", "diagnostic.data", "mongod.lock", "lost+found", SEED);
+      Set.of("journal", "diagnostic.data", "_tmp", "mongod.lock", "lost+found", SEED);
 
   /** WiredTiger reads options from them, which can name a library to load. mongod needs neither. */
   private static final Set<String> CONFIGURATION =

@@ -15,9 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -37,8 +35,6 @@ public final class FileMirror {
 
   /** What is copied at once. A copy that must end does so after it, however large the file is. */
   private static final long PART = 16L * 1024 * 1024;
-
-  private static final long SMALL = 1024 * 1024;
 
   private final Path from;
   private final Path to;
@@ -69,8 +65,8 @@ public final class FileMirror {
     return copyQuiet(progress, false);
   }
 
-  /** The same without the large tables. */
-  public boolean copyQuietSmallFiles(Progress progress) {
+  /** The same without the tables. */
+  public boolean copyQuietMetadata(Progress progress) {
     return copyQuiet(progress, true);
   }
 
@@ -84,7 +80,7 @@ public final class FileMirror {
               .orElse(Instant.EPOCH);
       files.values().removeIf(file -> file.modified().toInstant().plus(QUIET).isAfter(newest));
       files.keySet().removeAll(copied.keySet());
-      files.entrySet().removeIf(it -> defers && isLargeTable(it.getKey(), it.getValue()));
+      files.entrySet().removeIf(it -> defers && isTable(it.getKey()));
       return copy(files, progress, true);
     } catch (IOException e) {
       throw failure(e);
@@ -105,14 +101,14 @@ public final class FileMirror {
     return copyChanged(progress, false);
   }
 
-  /** The same without the large tables, which {@link #copyLargeTables} copies after the lock. */
-  public boolean copySmallFiles(Progress progress) {
+  /** The same without the tables, which {@link #copyTables} copies after the lock. */
+  public boolean copyMetadata(Progress progress) {
     return copyChanged(progress, true);
   }
 
   /**
-   * Copies the remaining tables while mongod writes to them. Returns whether the copy is complete.
-   * If not, the second pass can be repeated.
+   * Copies the remaining tables while mongod writes to them. Returns whether the copy has all but
+   * the {@link #missingTables}. If not, the second pass can be repeated.
    *
    * <p>Why they have the data of the lock: the copied metadata names the lock's checkpoint, and
    * WiredTiger reads only the blocks of that one. It overwrites none of them before a later
@@ -120,41 +116,56 @@ public final class FileMirror {
    * has replaced {@code WiredTiger.turtle}. So the copy counts only if that file is unchanged after
    * the last byte was read.
    */
-  public boolean copyLargeTables(Progress progress) {
+  public boolean copyTables(Progress progress) {
     try {
       // A table that was written meanwhile may have kept its time, so no later pass relies on it.
       deferred.replaceAll((_, it) -> new Version(it.size(), FileTime.fromMillis(0), it.inode()));
       return copy(
-              deferred,
-              (done, all) -> progress.shouldContinue(done, all) && hasSameCheckpoint(),
-              true)
-          && copied.keySet().containsAll(deferred.keySet());
+          deferred, (done, all) -> progress.shouldContinue(done, all) && hasSameCheckpoint(), true);
     } catch (IOException e) {
       throw failure(e);
     }
   }
 
-  /** The tables that {@link #copySmallFiles} has left out, with their sizes at that time. */
-  public Map<String, Long> largeTables() {
+  /** The tables of the lock that the copy lacks, with their sizes at that time. */
+  public Map<String, Long> missingTables() {
     Map<String, Long> sizes = new TreeMap<>();
-    deferred.forEach((name, file) -> sizes.put(name.toString(), file.size()));
+    deferred.forEach((name, file) -> {
+      if (!copied.containsKey(name)) {
+        sizes.put(name.toString(), file.size());
+      }
+    });
     return sizes;
   }
 
-  /** The number of tables that it would leave out now. */
-  public long countLargeTables() {
+  /**
+   * Removes tables that could not be read from the copied metadata, if mongod has deleted them all.
+   * Returns whether it has.
+   *
+   * <p>Why the data of the lock does not need them: since 7.0, mongod deletes a table only when its
+   * last checkpoint has the drop, or it could not recover from a crash. While that checkpoint is
+   * the lock's, these are the leftovers of earlier drops. If the catalog still named one, mongod
+   * would refuse the files.
+   */
+  public boolean leaveOut(Set<String> tables) {
+    if (tables.isEmpty()) {
+      return true;
+    }
+    TableList list = new TableList(to);
+    if (!list.exists() || !tables.stream().map(from::resolve).allMatch(Files::notExists)) {
+      return false;
+    }
     try {
-      return list().entrySet().stream()
-          .filter(it -> isLargeTable(it.getKey(), it.getValue()))
-          .count();
+      list.remove(tables::contains);
+      return true;
     } catch (IOException e) {
       throw failure(e);
     }
   }
 
-  private static boolean isLargeTable(Path name, Version file) {
-    return file.size() > SMALL
-        && name.toString().matches("(collection-[^/]*|index-[^/]*|WiredTigerHS)\\.wt");
+  /** WiredTiger's own tables are among them. Its checkpoint covers them like any other. */
+  private static boolean isTable(Path name) {
+    return name.getNameCount() == 1 && name.toString().endsWith(".wt");
   }
 
   /** Whether the checkpoint of the copied metadata is still mongod's last one. */
@@ -176,13 +187,12 @@ public final class FileMirror {
         }
       }
       deferred.clear();
-      for (Path name : List.copyOf(files.keySet())) {
-        Version file = Objects.requireNonNull(files.get(name));
-        if (defers && isLargeTable(name, file)) {
+      files.forEach((name, file) -> {
+        if (defers && isTable(name)) {
           deferred.put(name, file);
-          files.remove(name);
         }
-      }
+      });
+      files.keySet().removeAll(deferred.keySet());
       return copy(files, progress, false);
     } catch (IOException e) {
       throw failure(e);

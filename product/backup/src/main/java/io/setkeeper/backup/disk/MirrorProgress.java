@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 
 /**
  * The progress of a pass of a {@link FileMirror}. It reports how far the pass has come, and ends it
- * if others have taken the disk space that it needs.
+ * if the disk space that it needs is missing, at its start or later.
  */
 public final class MirrorProgress implements FileMirror.Progress {
   private static final Duration REPORT = Duration.ofSeconds(30);
@@ -20,7 +20,7 @@ public final class MirrorProgress implements FileMirror.Progress {
   private final Path directory;
   private final BooleanSupplier shouldContinue;
   private Poll report = Poll.of(REPORT, REPORT);
-  private Poll space = Poll.of(SPACE, SPACE);
+  private Poll space = Poll.of(SPACE, SPACE.negated());
 
   /**
    * Reports that the pass begins.

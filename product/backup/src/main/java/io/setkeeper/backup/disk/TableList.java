@@ -1,11 +1,16 @@
 package io.setkeeper.backup.disk;
 
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.Writer;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -45,15 +50,21 @@ public record TableList(Path files) {
     if (!exists()) {
       return;
     }
-    List<String> lines = Files.readAllLines(file(), StandardCharsets.ISO_8859_1);
-    List<String> changed = new ArrayList<>();
-    for (int i = 0; i < lines.size(); i += 2) {
-      List<String> pair = lines.subList(i, Math.min(i + 2, lines.size()));
-      var key = KEY.matcher(pair.getFirst());
-      changed.addAll(
-          key.matches() && fileName.test(key.group(1) + ".wt") ? change.apply(pair) : pair);
+    // The list has 2 kB for each table. It only shrinks, so it is rewritten in place.
+    try (BufferedReader in = Files.newBufferedReader(file(), StandardCharsets.ISO_8859_1);
+        FileChannel channel = FileChannel.open(file(), StandardOpenOption.WRITE);
+        Writer out = Channels.newWriter(channel, StandardCharsets.ISO_8859_1)) {
+      for (String name = in.readLine(); name != null; name = in.readLine()) {
+        List<String> pair = List.of(name, Objects.requireNonNullElse(in.readLine(), ""));
+        var key = KEY.matcher(name);
+        boolean isMeant = key.matches() && fileName.test(key.group(1) + ".wt");
+        for (String line : isMeant ? change.apply(pair) : pair) {
+          out.write(line + "\n");
+        }
+      }
+      out.flush();
+      channel.truncate(channel.position());
     }
-    Files.write(file(), changed, StandardCharsets.ISO_8859_1);
   }
 
   private Path file() {

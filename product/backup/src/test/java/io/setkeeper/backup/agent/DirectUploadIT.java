@@ -14,15 +14,18 @@ import io.setkeeper.repository.history.BaseBackup;
 import io.setkeeper.repository.restic.PendingUpload;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
+import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
 import org.bson.Document;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -31,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Base backups whose large tables restic reads from the volume of a running secondary. */
+/** Base backups whose tables restic reads from the volume of a running secondary. */
 @Needs({Need.MONGOD, Need.RESTIC})
 @Timeout(900)
 class DirectUploadIT {
@@ -45,8 +48,8 @@ class DirectUploadIT {
     RANDOM_WRITES,
     INDEX_BUILD,
     DROP,
-    /** As when mongod removes the file of a collection that was dropped before the lock. */
-    VANISHED_FILE,
+    /** Collections come and go, and mongod deletes the files of those dropped before the lock. */
+    TENANTS,
     CHECKPOINT,
     KILL,
     FULL_VOLUME
@@ -100,13 +103,15 @@ class DirectUploadIT {
 
   @Test
   @Tag("long")
-  void anUploadThatLacksAFileIsRepeated() throws Exception {
-    Files.write(dropped(), new byte[2 << 20]);
+  void oneLockIsEnoughWhileCollectionsAreCreatedAndDropped() throws Exception {
+    keepHistory(3600);
+    IntStream.range(0, 20).forEach(it -> addTenant("tenant" + it));
+    set.primary().getDatabase("tenant0").drop();
 
-    BaseBackup copy = backUp(List.of(List.of(Disturbance.VANISHED_FILE), List.of())).orElseThrow();
+    BaseBackup copy = backUp(List.of(List.of(Disturbance.TENANTS))).orElseThrow();
 
-    assertThat(locked).hasSize(2);
-    assertThat(set.repository().list().copies()).containsExactly(copy);
+    assertThat(locked).hasSize(1);
+    assertThat(set.restore(copy)).isEqualTo(locked.getFirst());
   }
 
   @Test
@@ -187,7 +192,7 @@ class DirectUploadIT {
       List<Disturbance> now = disturbances.get(locked.size());
       locked.add(present());
       now.forEach(this::disturb);
-    } else if (step.startsWith("Copying the small files that don't change")) {
+    } else if (step.startsWith("Copying the metadata that doesn't change")) {
       set.awaitReplication();
     }
   }
@@ -202,7 +207,7 @@ class DirectUploadIT {
           var _ = collection("orders").createIndex(Indexes.ascending("text"));
         }
         case DROP -> collection("visits").drop();
-        case VANISHED_FILE -> Files.delete(dropped());
+        case TENANTS -> changeTenants();
         case CHECKPOINT -> {
           var _ = set.run("{fsync: 1}");
         }
@@ -244,8 +249,28 @@ class DirectUploadIT {
     return Fingerprint.of(set.primary());
   }
 
-  private Path dropped() {
-    return set.data().resolve("collection-dropped.wt");
+  private void changeTenants() {
+    List<File> before = List.of(Objects.requireNonNull(set.data().toFile().listFiles()));
+    set.primary().getDatabase("tenant1").drop();
+    keepHistory(0);
+    Awaitility.await()
+        .atMost(Duration.ofMinutes(2))
+        .pollInterval(Duration.ofSeconds(1))
+        .until(() -> {
+          addTenant("new" + random.nextInt(1_000_000));
+          return before.stream().anyMatch(it -> it.getName().endsWith(".wt") && !it.exists());
+        });
+  }
+
+  private void addTenant(String name) {
+    MongoCollection<Document> orders = set.primary().getDatabase(name).getCollection("orders");
+    var _ = orders.createIndex(Indexes.ascending("text"));
+    orders.insertOne(noise());
+  }
+
+  /** Until its history has expired, a dropped collection keeps its files. */
+  private void keepHistory(int seconds) {
+    var _ = set.run("{setParameter: 1, minSnapshotHistoryWindowInSeconds: %d}".formatted(seconds));
   }
 
   private Path work() {

@@ -62,7 +62,7 @@ class RetentionTaskIT {
     for (String day : List.of("2026-01-30", "2026-01-31", "2026-02-09", "2026-02-10")) {
       backUp(repository, "rs", day);
     }
-    var _ = PendingUpload.of(repository, files("interrupted upload"), List.of("data"));
+    var _ = PendingUpload.of(repository, files("interrupted upload"), Map.of("data", 0L));
     Inventory inventory = new Inventory(repository);
     Description described =
         inventory.save(

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
@@ -88,10 +89,11 @@ class FileMirrorTest {
   }
 
   @Test
-  void aCopyHasNeitherTheJournalNorWhatTheFileSystemHasFound() throws IOException {
+  void aCopyHasNeitherTheJournalNorTemporaryFilesNorWhatTheFileSystemHasFound() throws IOException {
     write("journal/WiredTigerLog.1", "journal", 0);
     write("lost+found/#12", "lost", 3600);
     write("mongod.lock", "1", 3600);
+    write("_tmp/spilldb/WiredTiger.wt", "a sort", 0);
     write("shop/collection.wt", "123", 0);
 
     assertThat(mirror.missingBytes()).isEqualTo(8);
@@ -124,17 +126,19 @@ class FileMirrorTest {
 
   private void lockBriefly() throws IOException {
     write("WiredTiger.turtle", "1", 0);
-    write("collection-1.wt", "x".repeat(2 << 20), 0);
-    assertThat(mirror.copySmallFiles(ON)).isTrue();
+    write("WiredTiger.backup", "file:collection-1.wt\nid=1\nfile:WiredTigerHS.wt\nid=2\n", 0);
+    write("collection-1.wt", "orders", 0);
+    assertThat(mirror.copyMetadata(ON)).isTrue();
   }
 
   @Test
-  void aShortLockLeavesTheLargeTablesForLater() throws IOException {
+  void aShortLockLeavesAllTablesForLater() throws IOException {
     lockBriefly();
-    assertThat(copy.toFile().list()).containsOnly("WiredTiger.wt", "WiredTiger.turtle");
+    assertThat(copy.toFile().list()).containsOnly("WiredTiger.backup", "WiredTiger.turtle");
 
-    assertThat(mirror.copyLargeTables(ON)).isTrue();
-    assertThat(copy.resolve("collection-1.wt")).hasSize(2 << 20);
+    assertThat(mirror.copyTables(ON)).isTrue();
+    assertThat(copy.resolve("collection-1.wt")).hasContent("orders");
+    assertThat(mirror.missingTables()).isEmpty();
   }
 
   @Test
@@ -143,16 +147,21 @@ class FileMirrorTest {
     write("WiredTiger.turtle", "2", -1);
     write("collection-1.wt", "new", -1);
 
-    assertThat(mirror.copyLargeTables(ON)).isFalse();
+    assertThat(mirror.copyTables(ON)).isFalse();
     assertThat(mirror.copyChangedFiles(ON)).isTrue();
     assertThat(copy.resolve("collection-1.wt")).hasContent("new");
   }
 
   @Test
-  void aTableThatIsDroppedAfterAShortLockLeavesTheCopyIncomplete() throws IOException {
+  void aTableIsLeftOutOfTheMetadataOnlyIfMongodHasDeletedIt() throws IOException {
     lockBriefly();
+    assertThat(mirror.leaveOut(Set.of("collection-1.wt"))).isFalse();
     Files.delete(data.resolve("collection-1.wt"));
 
-    assertThat(mirror.copyLargeTables(ON)).isFalse();
+    assertThat(mirror.copyTables(ON)).isTrue();
+
+    assertThat(mirror.missingTables()).containsOnlyKeys("collection-1.wt");
+    assertThat(mirror.leaveOut(Set.of("collection-1.wt"))).isTrue();
+    assertThat(copy.resolve("WiredTiger.backup")).hasContent("file:WiredTigerHS.wt\nid=2\n");
   }
 }

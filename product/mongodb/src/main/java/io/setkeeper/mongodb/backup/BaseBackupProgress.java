@@ -15,7 +15,8 @@ import org.bson.BsonString;
  * @param step what the process is doing for it; empty if no base backup is in progress
  * @param lock the present lock of the member, or else the last one of this process
  * @param failure the last failure of a base backup that a {@link BackupRequest} has asked for
- * @param pause for how long the last lock has paused the set's writes; empty if it has not
+ * @param pause for how long the locks of the last base backup have paused the set's writes, in
+ *     total; empty if none has
  * @param neededWorkGi the size for a new work volume, in GiB; 0 while the work directory has ample
  *     room
  * @param fallback what has replaced the direct upload in the last base backup, and why; empty if
@@ -70,6 +71,10 @@ public record BaseBackupProgress(
 
   public BaseBackupProgress with(Lock next) {
     return withLock(Optional.of(next));
+  }
+
+  public BaseBackupProgress plusPause(Duration another) {
+    return withPause(Optional.of(pause.orElse(Duration.ZERO).plus(another)));
   }
 
   static BaseBackupProgress read(BsonDocument json) {

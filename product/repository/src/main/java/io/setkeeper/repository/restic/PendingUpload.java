@@ -5,22 +5,21 @@ import io.setkeeper.core.state.OpTime;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.history.BaseBackup;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.bson.BsonDocument;
 import org.bson.BsonNumber;
 
@@ -41,15 +40,14 @@ import org.bson.BsonNumber;
  * such a snapshot is listed until its deletion. A restore from it fails at WiredTiger's checksums.
  */
 public final class PendingUpload {
-  /** A snapshot names each file, and listings skip one with about twice as many. */
-  public static final int MOST_FILES = 10_000;
-
   private static final String PENDING = "pending=";
 
   /** The tag with the number of placeholders, and the upload's ID. */
   private static final String UPLOAD = "upload=";
 
   private static final String UNMODIFIED = "files_unmodified";
+
+  private static final Pattern GLOB = Pattern.compile("[*?\\[\\\\]");
 
   private record File(long bytes, FileTime modified) {}
 
@@ -63,26 +61,37 @@ public final class PendingUpload {
     this.files = files;
   }
 
-  /** Uploads some files of a directory. restic skips one that does not exist. */
-  public static PendingUpload of(Repository repository, Path directory, Collection<String> names)
+  /**
+   * Uploads some files at the top of a directory. One that restic can't read, or that has become
+   * shorter, is not among its {@link #names}.
+   *
+   * @param sizes the bytes that each file has at least
+   */
+  public static PendingUpload of(Repository repository, Path directory, Map<String, Long> sizes)
       throws InterruptedException {
-    if (names.isEmpty()) {
-      return new PendingUpload(repository, "", Map.of());
-    }
-    Path list = repository.home().resolve("pending-files");
-    try {
-      Files.write(list, names);
+    // A snapshot lists its arguments, so these name the directory instead of thousands of files.
+    List<String> source = new ArrayList<>(List.of("--force", "."));
+    try (Stream<Path> entries = Files.list(directory.toRealPath())) {
+      entries
+          .filter(it -> !sizes.containsKey(String.valueOf(it.getFileName())))
+          .map(it -> "--exclude=" + GLOB.matcher(it.toString()).replaceAll("\\\\$0"))
+          .forEach(source::add);
     } catch (IOException e) {
-      throw new BackupFailure("the file %s can't be written: %s".formatted(list, e), e);
+      throw new BackupFailure("the directory %s can't be read: %s".formatted(directory, e), e);
     }
     String tag = PENDING + repository.of();
-    List<String> source = List.of("--force", "--files-from-verbatim", list.toString());
-    String id = repository.idOf(repository.backUp(directory, tag, source), tag);
-    return new PendingUpload(
-        repository,
-        id,
-        repository.contents().nodes(id, it -> Map.entry(Contents.name(it), file(it))).stream()
-            .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
+    String id = repository.idOf(repository.backUpReadable(directory, tag, source), tag);
+    Map<String, File> files = new HashMap<>();
+    for (var node : repository.contents().nodes(id, it -> Map.entry(path(it), file(it)))) {
+      if (node.getValue().bytes() >= sizes.getOrDefault(node.getKey(), Long.MAX_VALUE)) {
+        files.put(node.getKey(), node.getValue());
+      }
+    }
+    return new PendingUpload(repository, id, files);
+  }
+
+  private static String path(BsonDocument node) {
+    return node.getString("path").getValue().substring(1);
   }
 
   private static File file(BsonDocument node) {
@@ -131,13 +140,9 @@ public final class PendingUpload {
         && !upload.startsWith(reused.longValue() + ".");
   }
 
-  /** Whether it has each of these files, with at least so many bytes. */
-  public boolean has(Map<String, Long> sizes) {
-    return sizes.entrySet().stream()
-        .allMatch(wanted -> {
-          File file = files.get(wanted.getKey());
-          return file != null && file.bytes() >= wanted.getValue();
-        });
+  /** The files that it has. */
+  public Set<String> names() {
+    return files.keySet();
   }
 
   /**
@@ -147,9 +152,6 @@ public final class PendingUpload {
    */
   public BaseBackup complete(Path rest, String set, OpTime at, Optional<MongoVersion> features)
       throws InterruptedException {
-    if (files.isEmpty()) {
-      return repository.save(rest, set, at, features);
-    }
     files.forEach((name, file) -> createPlaceholder(rest.resolve(name), file));
     String upload = UPLOAD + files.size() + "." + id;
     String tags = repository.tags(rest, set, Snapshots.copy(at, features) + "," + upload);
@@ -169,15 +171,10 @@ public final class PendingUpload {
 
   private static void createPlaceholder(Path path, File file) {
     try {
-      try (FileChannel out =
-          FileChannel.open(
-              path,
-              Set.of(
-                  StandardOpenOption.CREATE_NEW,
-                  StandardOpenOption.WRITE,
-                  StandardOpenOption.SPARSE),
-              PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
-        var _ = out.write(ByteBuffer.allocate(1), file.bytes() - 1);
+      Files.createFile(
+          path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+      try (RandomAccessFile out = new RandomAccessFile(path.toFile(), "rw")) {
+        out.setLength(file.bytes());
       }
       Files.setLastModifiedTime(path, file.modified());
     } catch (IOException e) {

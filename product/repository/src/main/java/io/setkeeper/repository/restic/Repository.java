@@ -277,14 +277,27 @@ public final class Repository {
     return backUp(directory, tags, source, COPY_WAIT);
   }
 
+  /** The same, but the snapshot may lack files that restic could not read. */
+  BsonDocument backUpReadable(Path directory, String tags, List<String> source)
+      throws InterruptedException {
+    return summary(restic.runIncomplete(directory, backupCommand(tags, source), COPY_WAIT));
+  }
+
   private BsonDocument backUp(Path directory, String tags, List<String> source, Duration wait)
       throws InterruptedException {
+    return summary(restic.run(directory, backupCommand(tags, source), wait));
+  }
+
+  private List<String> backupCommand(String tags, List<String> source) {
     var _ = home();
     List<String> command =
         new ArrayList<>(List.of("backup", "--json", "--host", of, "--tag", tags));
     command.addAll(source);
-    return restic
-        .run(directory, command, wait)
+    return command;
+  }
+
+  private static BsonDocument summary(String output) {
+    return output
         .lines()
         .filter(line -> line.contains(SUMMARY))
         .map(BsonDocument::parse)

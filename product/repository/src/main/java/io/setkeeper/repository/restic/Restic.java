@@ -51,6 +51,9 @@ record Restic(
   /** A process renews its lock every 5 minutes, and restic ignores a lock of this age. */
   private static final Duration ABANDONED = Duration.ofMinutes(30);
 
+  /** The exit code of a backup that has saved a snapshot, but could not read all files. */
+  private static final int INCOMPLETE = 3;
+
   /** The exit code if there is no repository (source: cmd/restic/main.go, from 0.17 on). */
   private static final int NO_REPOSITORY = 10;
 
@@ -95,6 +98,13 @@ record Restic(
   /** The same with another wait for a lock. */
   String run(Path directory, List<String> arguments, Duration wait) throws InterruptedException {
     return output(directory, whenUnlocked(directory, arguments, ResticRun::text, wait));
+  }
+
+  /** Runs {@code backup}, and accepts a snapshot without the files that restic could not read. */
+  String runIncomplete(Path directory, List<String> arguments, Duration wait)
+      throws InterruptedException {
+    return output(
+        directory, whenUnlocked(directory, arguments, it -> it.accepting(INCOMPLETE).text(), wait));
   }
 
   /**

@@ -30,6 +30,7 @@ final class ResticRun {
   private final Process process;
   private final Activity activity;
   private Consumer<String> errorReader = _ -> {};
+  private int acceptedCode;
 
   /**
    * The end of a run.
@@ -47,6 +48,12 @@ final class ResticRun {
     } catch (IOException e) {
       throw new BackupFailure("restic can't be run: " + e.getMessage(), e);
     }
+  }
+
+  /** Takes another exit code for a success, too. */
+  ResticRun accepting(int code) {
+    acceptedCode = code;
+    return this;
   }
 
   /** Waits for the end, with the last lines of the output as the result. */
@@ -83,7 +90,7 @@ final class ResticRun {
           return new Result<>(-1, Optional.empty(), activity.whyStuck());
         }
       }
-      return isAbandoned || process.exitValue() == 0
+      return isAbandoned || process.exitValue() == 0 || process.exitValue() == acceptedCode
           ? new Result<>(0, Optional.of(output.get()), errors.get())
           : new Result<>(process.exitValue(), Optional.empty(), errors.get());
     } catch (ExecutionException e) {
