@@ -10,6 +10,7 @@ import io.setkeeper.core.state.Mongod;
 import io.setkeeper.core.state.Protection;
 import io.setkeeper.core.state.ReplicaSetConfig;
 import io.setkeeper.core.users.Declaration;
+import io.setkeeper.mongodb.backup.ArchiveRequest;
 import io.setkeeper.mongodb.connection.Connection;
 import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.mongodb.connection.Failures;
@@ -500,6 +501,11 @@ public final class Mongods implements AutoCloseable {
   /** Asks a member for its users; empty if it does not list them. */
   public Optional<UserSnapshot> userSnapshot(HostPort address) {
     return Replies.answer(() -> UserSnapshot.read(connection(address)));
+  }
+
+  /** Sends an {@link ArchiveRequest} to a primary; empty if it does not take it. */
+  public Optional<BsonDocument> requestArchive(HostPort address) {
+    return Replies.answer(() -> connection(address).execute("admin", ArchiveRequest.command()));
   }
 
   /** The lock of a primary's users. */

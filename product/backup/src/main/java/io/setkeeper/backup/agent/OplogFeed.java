@@ -2,6 +2,7 @@ package io.setkeeper.backup.agent;
 
 import io.setkeeper.backup.oplog.Spool;
 import io.setkeeper.core.state.OpTime;
+import io.setkeeper.mongodb.backup.ArchiveRequest;
 import java.util.Optional;
 
 /** The entries of a set's oplog that are being read, on their way to the repository. */
@@ -24,6 +25,9 @@ interface OplogFeed {
 
   /** The last entry that was read; empty if there was none. */
   Optional<OpTime> last();
+
+  /** The last {@link ArchiveRequest} among the entries that were read. */
+  OpTime requested();
 
   /** Whether the repository has all that was read. */
   boolean isSaved();

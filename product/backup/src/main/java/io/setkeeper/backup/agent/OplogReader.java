@@ -7,10 +7,12 @@ import com.mongodb.client.MongoClient;
 import io.setkeeper.backup.agent.ArchiveTrouble.Step;
 import io.setkeeper.backup.disk.DataFiles;
 import io.setkeeper.backup.disk.DiskSpace;
+import io.setkeeper.backup.oplog.Entries;
 import io.setkeeper.backup.oplog.OplogTail;
 import io.setkeeper.backup.oplog.Spool;
 import io.setkeeper.backup.task.Interruption;
 import io.setkeeper.core.state.OpTime;
+import io.setkeeper.mongodb.backup.ArchiveRequest;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.FailureReason;
 import io.setkeeper.system.Poll;
@@ -20,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import org.bson.RawBsonDocument;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,6 +47,7 @@ final class OplogReader implements OplogFeed {
   private final Thread thread = Thread.ofVirtual().name("oplog").unstarted(this::run);
   private volatile boolean isReading;
   private volatile boolean isTight;
+  private volatile OpTime requested = OpTime.NONE;
 
   /** Whether the last attempt has failed. Only the reading thread uses it. */
   private boolean hasFailed;
@@ -178,8 +182,15 @@ final class OplogReader implements OplogFeed {
     long until = spool.unsaved() + spool.fileSize();
     do {
       Interruption.check();
-      tail.next().ifPresent(spool::add);
+      tail.next().ifPresent(this::add);
     } while (!second.isOver() && !tail.hasEnded() && spool.unsaved() < until);
+  }
+
+  private void add(RawBsonDocument entry) {
+    spool.add(entry);
+    if (ArchiveRequest.isIn(entry)) {
+      requested = Entries.position(entry);
+    }
   }
 
   /** It deletes files only if it returns false. The tail is then opened again. */
@@ -212,6 +223,11 @@ final class OplogReader implements OplogFeed {
   @Override
   public Optional<OpTime> last() {
     return spool.last();
+  }
+
+  @Override
+  public OpTime requested() {
+    return requested;
   }
 
   @Override

@@ -81,7 +81,7 @@ final class SetArchive {
    * @param isLast whether nothing more will be read
    */
   boolean isDue(boolean isLast) {
-    boolean isUrgent = isLast || isBehind || feed.isFull();
+    boolean isUrgent = isLast || isBehind || feed.isFull() || holdsBack(feed.requested());
     return !feed.isSaved() && (clock.instant().isAfter(nextSave) || (isUrgent && !hasFailed));
   }
 

@@ -9,12 +9,12 @@ import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoCollection;
 import io.setkeeper.backup.oplog.OplogTail;
-import io.setkeeper.core.backup.ArchiveInterval;
 import io.setkeeper.core.backup.FinalArchiveResult;
 import io.setkeeper.core.decision.Outcome;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.mongodb.Mongods;
+import io.setkeeper.mongodb.backup.ArchiveRequest;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.BaseBackupProgress;
 import io.setkeeper.mongodb.connection.MongodAccess;
@@ -99,7 +99,7 @@ class OplogSourceIT {
 
         SOON.until(() -> orders(member).listIndexes().into(new ArrayList<>()).size() == 2);
         SOON.until(() -> refreshed(role).ahead().isEmpty());
-        awaitArchived(archiver, attempt.set(), write(primary, 1));
+        awaitArchivedWrite(attempt.set(), primary);
         assertThat(lock().held()).isFalse();
         assertThat(catalog.backups().segments())
             .as("the archive has no gap")
@@ -308,7 +308,7 @@ class OplogSourceIT {
     Thread archiving = Thread.ofVirtual().start(() -> archive(archiver));
     try {
       String set = SOON.until(archiver::active, Optional::isPresent).orElseThrow();
-      awaitArchived(archiver, set, write(primary, 1));
+      awaitArchivedWrite(set, primary);
     } finally {
       archiving.interrupt();
       archiving.join();
@@ -333,6 +333,7 @@ class OplogSourceIT {
     return repository;
   }
 
+  /** It saves only on request. */
   private Archiver archiver(MongoClient member, Role role, Repository repository) {
     OplogSource source =
         new OplogSource(
@@ -345,7 +346,7 @@ class OplogSourceIT {
         role,
         new ResticStore(repository),
         catalog,
-        ArchiveInterval.DEFAULT,
+        Duration.ofDays(1),
         InstantSource.system());
   }
 
@@ -353,7 +354,8 @@ class OplogSourceIT {
     BaseBackupAttempt.LockedWork slowCopy =
         shouldContinue -> {
           OpTime during = write(primary, 1);
-          awaitArchived(attempt.archiver(), attempt.set(), during);
+          attempt.archiver().hurry(during);
+          awaitArchived(attempt.set(), during);
           assertThat(OplogTail.newestHere(attempt.mongod())).isLessThan(during);
 
           var _ =
@@ -382,8 +384,13 @@ class OplogSourceIT {
     return Optional.ofNullable(report.get()).flatMap(it -> it.progress().lock()).orElseThrow();
   }
 
-  private void awaitArchived(Archiver archiver, String set, OpTime entry) {
-    archiver.hurry(entry);
+  private void awaitArchivedWrite(String set, MongoClient primary) {
+    OpTime entry = write(primary, 1);
+    primary.getDatabase("admin").runCommand(ArchiveRequest.command());
+    awaitArchived(set, entry);
+  }
+
+  private void awaitArchived(String set, OpTime entry) {
     SOON.until(() -> catalog.backups().archived(set).orElse(OpTime.NONE).compareTo(entry) >= 0);
   }
 

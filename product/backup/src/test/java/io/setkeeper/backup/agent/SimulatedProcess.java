@@ -243,6 +243,11 @@ final class SimulatedProcess implements Duty, BaseBackupSource {
     }
 
     @Override
+    public OpTime requested() {
+      return OpTime.NONE;
+    }
+
+    @Override
     public boolean wasOffDuty() {
       boolean was = wasOffDuty;
       wasOffDuty = false;

@@ -9,6 +9,7 @@ import io.setkeeper.mongodb.backup.Window;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Kube;
+import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.ShardedCluster;
 import io.setkeeper.repository.report.ReplicaSetLineage;
@@ -28,24 +29,29 @@ import tools.jackson.databind.node.ObjectNode;
  * A sharded cluster of which at least the config servers' StatefulSet exists. Its pods may be down.
  *
  * @param notes receives what the user should know
- * @param adapter see {@link #adapt}
+ * @param running the deployment whose members may be asked
  */
 public record LiveShardedSource(
     Kube kube,
     ShardedCluster cluster,
     InstantSource clock,
     Consumer<String> notes,
-    Consumer<ObjectNode> adapter)
+    Optional<MongoDeployment> running)
     implements RestoreSource {
-  /** A source that asks no member for its users. */
+  /** A source that asks no member. */
   public LiveShardedSource(
       Kube kube, ShardedCluster cluster, InstantSource clock, Consumer<String> notes) {
-    this(kube, cluster, clock, notes, _ -> {});
+    this(kube, cluster, clock, notes, Optional.empty());
   }
 
   @Override
   public void adapt(ObjectNode object) {
-    adapter.accept(object);
+    running.ifPresent(it -> new RunningUsers(it).addTo(object));
+  }
+
+  @Override
+  public void requestArchive() {
+    running.ifPresent(it -> new RunningArchive(it).request());
   }
 
   @Override

@@ -29,18 +29,18 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param environment the variables for restic, which reads a sandbox's repository
  * @param notes receives what the user should know
- * @param adapter see {@link #adapt}
+ * @param running the deployment whose members may be asked
  */
 public record LiveSource(
     Kube kube,
     MongoSet set,
     Environment environment,
     Consumer<String> notes,
-    Consumer<ObjectNode> adapter)
+    Optional<MongoDeployment> running)
     implements RestoreSource {
-  /** A source that asks no member for its users. */
+  /** A source that asks no member. */
   public LiveSource(Kube kube, MongoSet set, Environment environment, Consumer<String> notes) {
-    this(kube, set, environment, notes, _ -> {});
+    this(kube, set, environment, notes, Optional.empty());
   }
 
   /** The source for a replica set or a sharded cluster that exists. */
@@ -50,15 +50,20 @@ public record LiveSource(
       InstantSource clock,
       Consumer<String> notes) {
     Kube kube = deployment.kube();
-    Consumer<ObjectNode> users = new RunningUsers(deployment)::addTo;
+    Optional<MongoDeployment> running = Optional.of(deployment);
     return deployment.select(
-        set -> new LiveSource(kube, set, environment, notes, users),
-        cluster -> new LiveShardedSource(kube, cluster, clock, notes, users));
+        set -> new LiveSource(kube, set, environment, notes, running),
+        cluster -> new LiveShardedSource(kube, cluster, clock, notes, running));
   }
 
   @Override
   public void adapt(ObjectNode object) {
-    adapter.accept(object);
+    running.ifPresent(it -> new RunningUsers(it).addTo(object));
+  }
+
+  @Override
+  public void requestArchive() {
+    running.ifPresent(it -> new RunningArchive(it).request());
   }
 
   @Override

@@ -25,6 +25,9 @@ public interface RestoreSource {
   /** Reads the recovery windows. A restore calls this again while it waits for the archive. */
   Archive archive();
 
+  /** Asks for the newest writes to be archived at once, if the source runs. */
+  default void requestArchive() {}
+
   default boolean isSharded() {
     return false;
   }

@@ -14,16 +14,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** The choice of the point to restore, and the wait until it is archived. It only reads. */
+/** The choice of the point to restore, and the wait until it is archived. */
 public final class TargetTime {
-  /** A read of the archive may start restic. */
-  private static final Duration ARCHIVE_INTERVAL = Duration.ofSeconds(5);
+  private static final Duration ARCHIVE_INTERVAL = Duration.ofSeconds(1);
+
+  /** A request is repeated, because the primary may change, or its clock may be behind. */
+  private static final Duration REQUEST_INTERVAL = Duration.ofSeconds(10);
 
   private final RestoreSource source;
   private final RestoreRequest request;
   private final Clock clock;
   private final Instant asked;
   private boolean isWaiting;
+  private Instant nextRequest = Instant.MIN;
 
   /**
    * A point to restore.
@@ -74,6 +77,13 @@ public final class TargetTime {
     Choice choice = choose();
     if (choice.isArchived()) {
       return start.apply(choice);
+    }
+    // A second is complete once an entry of a later one is archived.
+    Instant now = clock.instant();
+    if (now.getEpochSecond() > choice.point().second().getEpochSecond()
+        && now.isAfter(nextRequest)) {
+      source.requestArchive();
+      nextRequest = clock.instant().plus(REQUEST_INTERVAL);
     }
     List<StepReason> log = isWaiting ? List.of() : List.of(RestoreReason.ARCHIVE_PENDING.with());
     isWaiting = true;
