@@ -249,6 +249,7 @@ backup:
     volumeSize: ""
     # Empty: `storage.className`. To change it, delete the PVC first.
     className: ""
+    # This limit is raised to mongod's, if that is higher. Any other one stays.
     resources:
       requests: {cpu: 50m, memory: 1Gi}
       limits: {memory: 2560Mi}

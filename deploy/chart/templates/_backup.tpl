@@ -146,6 +146,7 @@ repository's Secrets are optional. The program recognizes it by SETKEEPER_SEED_U
 {{- end -}}
 {{- $_ := set $seed "env" (concat $env $seed.env) -}}
 {{- $_ = unset (first $seed.volumeMounts) "readOnly" -}}
+{{- include "setkeeper.followMemory" (list ($seed.resources | default dict) .) -}}
 {{- range $seed.envFrom }}{{ $_ = set .secretRef "optional" true }}{{ end -}}
 - name: seed
   args:
@@ -170,6 +171,16 @@ the CronJob, a work directory on the node's disk is requested, too.
 {{- end -}}
 {{- end -}}
 {{ toYaml $all }}
+{{- end }}
+
+{{/* Raises the default memory limit in a container's resources to mongod's. Takes the resources and a context. */}}
+{{- define "setkeeper.followMemory" -}}
+{{- $limits := (first .).limits -}}
+{{- with (((last .).Values.mongod.resources).limits).memory -}}
+{{- if and (eq (toString ($limits).memory) "2560Mi") (gt (include "setkeeper.bytes" . | float64) (include "setkeeper.bytes" "2560Mi" | float64)) -}}
+{{- $_ := set $limits "memory" . -}}
+{{- end -}}
+{{- end -}}
 {{- end }}
 
 {{/* The container whose limit of ephemeral-storage is the pod's, if the backup container has none. */}}

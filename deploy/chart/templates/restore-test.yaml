@@ -3,7 +3,13 @@
 {{- $name := include "setkeeper.restoreTestName" . }}
 {{- $labels := dict "setkeeper.io/restore-test-of" (include "setkeeper.sharedName" .) }}
 {{- $metadata := include "setkeeper.metadata" (dict "root" . "labels" $labels) }}
-{{- $job := include "setkeeper.restoreTestJob" (.Parts | default (list .) | first) }}
+{{- $tested := .Parts | default (list .) | first }}
+{{- /* With --reuse-values, an older release has no such value. */}}
+{{- $default := dict "requests" (dict "cpu" "50m" "memory" "1Gi") "limits" (dict "memory" "2560Mi") }}
+{{- $resources := dig "resources" $default (.Values.backup.restoreTestJob | default dict) | default dict | deepCopy }}
+{{- include "setkeeper.followMemory" (list $resources .) }}
+{{- $_ := set $tested "RestoreTestResources" $resources }}
+{{- $job := include "setkeeper.restoreTestJob" $tested }}
 ---
 # Tests each new base backup. It reads the repository, and has no access to the members or to the Kubernetes API.
 apiVersion: {{ semverCompare ">=1.21.0-0" .Capabilities.KubeVersion.Version | ternary "batch/v1" "batch/v1beta1" }}
@@ -71,9 +77,7 @@ spec:
 {{- define "setkeeper.restoreTestJob" }}
 {{- $backup := include "setkeeper.backup" . | fromYamlArray | first }}
 {{- $hasVolume := ne .RestoreTest.size "none" }}
-{{- /* With --reuse-values, an older release has no such value. */}}
-{{- $default := dict "requests" (dict "cpu" "50m" "memory" "1Gi") "limits" (dict "memory" "2560Mi") }}
-{{- $resources := dig "resources" $default (.Values.backup.restoreTestJob | default dict) }}
+{{- $resources := .RestoreTestResources }}
 {{- /* The members' limit of ephemeral-storage in the init container would apply to the whole pod. */}}
 {{- $program := include "setkeeper.backupProgram" . | fromYamlArray | first }}
 {{- $_ := set $program "resources" $resources }}

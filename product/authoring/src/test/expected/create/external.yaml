@@ -737,7 +737,7 @@ spec:
             cpu: 50m
             memory: 1Gi
           limits:
-            memory: 2560Mi
+            memory: 8Gi
         volumeMounts:
         - name: data
           mountPath: "/data/db"

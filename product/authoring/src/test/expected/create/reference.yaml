@@ -445,7 +445,7 @@ spec:
                 cpu: "50m"
                 memory: "1Gi"
               limits:
-                memory: "2560Mi"
+                memory: "8Gi"
             volumeMounts:
             - name: backup-program
               mountPath: "/opt/setkeeper"
@@ -634,7 +634,7 @@ spec:
             memory: 416Mi
             ephemeral-storage: 2Gi
           limits:
-            memory: 2560Mi
+            memory: 8Gi
         volumeMounts:
         - name: data
           mountPath: "/data/db"

@@ -226,7 +226,7 @@ spec:
                 cpu: "50m"
                 memory: "1Gi"
               limits:
-                memory: "2560Mi"
+                memory: "8Gi"
             volumeMounts:
             - name: backup-program
               mountPath: "/opt/setkeeper"
@@ -771,7 +771,7 @@ spec:
             memory: "416Mi"
             ephemeral-storage: "2Gi"
           limits:
-            memory: "2560Mi"
+            memory: "4Gi"
         volumeMounts:
         - name: data
           mountPath: "/data/db"
@@ -1723,7 +1723,7 @@ spec:
             memory: "416Mi"
             ephemeral-storage: "2Gi"
           limits:
-            memory: "2560Mi"
+            memory: "8Gi"
         volumeMounts:
         - name: data
           mountPath: "/data/db"

@@ -6,11 +6,13 @@ import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.core.plan.TlsUse;
 import io.setkeeper.engine.certificate.CertificateSource;
 import io.setkeeper.manifests.pod.BackupContainer;
+import io.setkeeper.manifests.pod.BackupMemory;
 import io.setkeeper.manifests.pod.KeyDelivery;
 import io.setkeeper.manifests.pod.PodAuthentication;
 import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.pod.PodTls;
 import io.setkeeper.manifests.pod.TlsSecret;
+import io.setkeeper.manifests.rule.RestoreTestCronJob;
 import io.setkeeper.manifests.template.BackupDisk;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.ImageUser;
@@ -36,12 +38,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.core.JsonPointer;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * The part of a new set that no rule of {@code modernize} adds, because it would break a set that
  * runs: authentication, TLS, mongod's user, and resources.
  */
 record BaseManifest(NewSet set) {
+  private static final JsonPointer MEMORY_LIMIT = JsonPointer.compile("/limits/memory");
   private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{(\\w+)}");
   private static final JsonPointer ANNOTATIONS = JsonPointer.compile("/metadata/annotations");
 
@@ -212,7 +216,21 @@ record BaseManifest(NewSet set) {
 
   /** Gives each container requests and a limit, also those that the rules have added. */
   ParsedFile withResources(String modernized) {
-    return edited(modernized, pod -> pod.allContainers().stream().map(this::resources).toList());
+    ParsedFile file =
+        edited(modernized, pod -> pod.allContainers().stream().map(this::resources).toList());
+    for (ObjectText object : file.objects()) {
+      Optional<Container> test = RestoreTestCronJob.container(object.tree());
+      if (test.isPresent()) {
+        JsonPointer limit = RestoreTestCronJob.field(test.get(), "resources").append(MEMORY_LIMIT);
+        Edit.Within raise = new Edit.Replace(limit, StringNode.valueOf(temporaryMongodLimit()));
+        return file.replace(object, file.edit(object, List.of(raise)));
+      }
+    }
+    return file;
+  }
+
+  private String temporaryMongodLimit() {
+    return BackupMemory.limitFor(set.members().memory().text());
   }
 
   private Edit.Within resources(Container container) {
@@ -226,8 +244,8 @@ record BaseManifest(NewSet set) {
           case "mongo" ->
               "# mongod sizes its cache by the memory limit. A CPU limit would delay heartbeats.\n"
                   + resources(Scalars.text(set.members().cpu()), memory, memory);
-          case "backup" -> backupComment() + backupResources();
-          case SeedReport.CONTAINER -> backupResources();
+          case "backup" -> backupComment() + backupResources(BackupMemory.LIMIT);
+          case SeedReport.CONTAINER -> backupResources(temporaryMongodLimit());
           default -> resources("50m", "160Mi", "256Mi");
         };
     return PodEditor.addFields(container, entry);
@@ -246,17 +264,17 @@ record BaseManifest(NewSet set) {
         : "# A restore test runs a second mongod. Only a very large write makes it reach the limit.\n";
   }
 
-  private String backupResources() {
+  private String backupResources(String limit) {
     if (hasRestoreTestJob()) {
       String disk = "\n    %s: %s".formatted(BackupDisk.RESOURCE, BackupContainer.DISK_BESIDE_JOB);
-      return resources("50m", BackupContainer.MEMORY_BESIDE_JOB + disk, "2560Mi");
+      return resources("50m", BackupContainer.MEMORY_BESIDE_JOB + disk, limit);
     }
     return resources(
         "50m",
         set.options().disablesRestoreTest()
             ? BackupContainer.MEMORY_WITHOUT_TEST
             : BackupContainer.MEMORY,
-        "2560Mi");
+        limit);
   }
 
   private static String resources(String cpu, String request, String limit) {

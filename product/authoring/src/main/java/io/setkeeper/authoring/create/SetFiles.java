@@ -40,6 +40,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
+import io.setkeeper.manifests.template.PodTemplate;
 
 /**
  * The files of a new replica set: the {@link BaseManifest} after the rules of {@code modernize},
@@ -258,7 +259,7 @@ public record SetFiles(List<Source> manifests, String secrets, List<Diagnostic> 
           Stream.concat(
                   Stream.concat(
                       model.manifests().stream().flatMap(ClusterFiles::shared),
-                      restoreTest(PartFile.of(config).objects().getLast()).stream()),
+                      restoreTest(PartFile.of(config).objects().getLast(), statefulSet).stream()),
                   Stream.concat(
                           Stream.of(config, parts.routers(config, sharding.routers())),
                           IntStream.range(0, sharding.shards())
@@ -280,13 +281,18 @@ public record SetFiles(List<Source> manifests, String secrets, List<Diagnostic> 
           files, model.secrets(), Checks.run(Scope.ofFiles(all, set.options().kubernetes())));
     }
 
-    /** The one CronJob that tests the backups of all parts. */
-    private static Optional<Source> restoreTest(ObjectNode config) {
+    /** The one CronJob that tests the backups of all parts. It needs the memory of a shard. */
+    private static Optional<Source> restoreTest(ObjectNode config, JsonNode shard) {
+      mongod(config).set("resources", mongod(shard).get("resources"));
       return Companions.of(config, ConfigMaps.NONE).stream()
           .filter(RestoreTestCronJob::owns)
           .map(it -> Yaml.block(it) + "\n")
           .reduce((all, next) -> all + DIVIDER + next)
           .map(it -> new Source(RESTORE_TEST, "# The restore test of all replica sets.\n" + it));
+    }
+
+    private static ObjectNode mongod(JsonNode statefulSet) {
+      return PodTemplate.of(statefulSet).member().orElseThrow().container().tree().asObject();
     }
 
     /**

@@ -17,6 +17,7 @@ import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.model.Step;
 import io.setkeeper.manifests.pod.AuxiliaryPod;
 import io.setkeeper.manifests.pod.BackupContainer;
+import io.setkeeper.manifests.pod.BackupMemory;
 import io.setkeeper.manifests.pod.BackupSecrets;
 import io.setkeeper.manifests.pod.EvictionAnnotations;
 import io.setkeeper.manifests.pod.PodEditor;
@@ -246,7 +247,7 @@ public final class RestoreTestCronJob {
         .filter(it -> !it.edits().isEmpty());
   }
 
-  /** Derives a pod template from the members'. Its resources and its further fields stay. */
+  /** Derives a pod template from the members'. Its own resources and further fields stay. */
   private static void follow(
       ObjectNode template, DeclaredSet set, Bundle bundle, boolean hasPvc, boolean isPlaced) {
     JsonNode members = set.item().tree().at(PodPaths.TEMPLATE);
@@ -261,6 +262,9 @@ public final class RestoreTestCronJob {
       PodTemplate.ofSpec(spec).allContainers().stream()
           .filter(it -> it.name().equals(container.name()) && it.tree().has("resources"))
           .forEach(it -> container.tree().asObject().set("resources", it.tree().get("resources")));
+      BackupMemory.follow(
+          container.tree(),
+          Stream.concat(Stream.of(set), bundle.clusterOf(set)).map(DeclaredSet::mongod).toList());
     }
     spec.put("restartPolicy", "Never");
     spec.putIfAbsent(MaintenanceCronJob.GRACE, IntNode.valueOf(0));
@@ -305,7 +309,7 @@ public final class RestoreTestCronJob {
     if (!hasPvc) {
       PodEditor.env(test).add(BackupDisk.variable(Json.object(), test));
     }
-    test.set("resources", resources("50m", BackupContainer.MEMORY, "2560Mi"));
+    test.set("resources", resources("50m", BackupContainer.MEMORY, BackupMemory.LIMIT));
     List<String> ofMember =
         Stream.concat(Stream.of(set.mongod()), set.keeper().stream())
             .flatMap(Container::volumeNames)

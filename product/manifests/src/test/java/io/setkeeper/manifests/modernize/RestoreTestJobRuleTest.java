@@ -16,6 +16,8 @@ import io.setkeeper.manifests.text.ParsedFile;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -57,6 +59,23 @@ class RestoreTestJobRuleTest {
     assertThat(size(result)).isEqualTo("150Gi");
     assertThat(find(result, "PersistentVolumeClaim").orElseThrow().toString()).contains("fast");
     assertThat(Runs.statefulSet(result).findValues("ephemeral")).isEmpty();
+    assertThat(again(result, Runs.PLAIN).changes()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1Gi, 2560Mi", "8Gi, 8Gi"})
+  void theDefaultMemoryLimitFollowsALargerOneOfTheMembers(String member, String test) {
+    Result existing = Runs.of(SET, Runs.backup());
+    String limit = "$0\n$1  resources: {limits: {memory: %s}}".formatted(member);
+    List<Source> larger =
+        existing.files().stream()
+            .map(it -> new Source(it.name(), it.text().replaceFirst("( +)- name: mongo\\b", limit)))
+            .toList();
+
+    Result result = Modernizer.modernize(larger, Runs.PLAIN);
+
+    assertThat(pod(result).at("/spec/containers/0/resources/limits/memory").asString())
+        .isEqualTo(test);
     assertThat(again(result, Runs.PLAIN).changes()).isEmpty();
   }
 
