@@ -325,7 +325,12 @@ record RestoreVerifier(
       throws InterruptedException {
     List<Recovered> result = new ArrayList<>();
     SpaceWatch.of("the restore test", restoration.files())
-        .during(() -> result.add(recover(restoration, at, later, validates)), measure);
+        .during(
+            () -> result.add(recover(restoration, at, later, validates)),
+            () -> {
+              measure.run();
+              restoration.supervision().repeatSometimes();
+            });
     return result.getFirst();
   }
 
@@ -345,7 +350,8 @@ record RestoreVerifier(
           restoration.validate(mongod);
         }
         Duration validation = Duration.between(indexed, Instant.now());
-        return new Recovered(Fingerprint.of(mongod.client()), recovery, validation);
+        Fingerprint data = Fingerprint.of(mongod.client(), restoration.supervision());
+        return new Recovered(data, recovery, validation);
       } catch (MongoException e) {
         mongod.checkProgress();
         throw e;

@@ -37,8 +37,14 @@ public record Fingerprint(SortedMap<String, String> collections) {
 
   /** Reads all data of a mongod. It takes no writes meanwhile. */
   public static Fingerprint of(MongoClient mongod) {
+    return of(mongod, Supervision.logging());
+  }
+
+  /** The same, with its progress. */
+  public static Fingerprint of(MongoClient mongod, Supervision supervision) {
     SortedMap<String, String> collections = new TreeMap<>();
     for (String database : Collections.databases(mongod)) {
+      supervision.tellSometimes(() -> "Hashing the database " + database);
       List<Collections.Collection> all = Collections.in(mongod, database);
       BsonDocument command = new BsonDocument("dbHash", new BsonInt32(1));
       if (database.equals(NOTES)) {

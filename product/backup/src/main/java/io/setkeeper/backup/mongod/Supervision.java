@@ -20,6 +20,7 @@ public final class Supervision {
   private final Duration patience;
   private final Duration every;
   private long told = System.nanoTime();
+  private Supplier<String> step = () -> "Waiting for the temporary mongod";
 
   /**
    * Names the limits.
@@ -68,9 +69,15 @@ public final class Supervision {
 
   /** Passes a line on if the last one is some time ago. */
   public synchronized void tellSometimes(Supplier<String> line) {
+    step = line;
+    repeatSometimes();
+  }
+
+  /** The same for the newest such line, while its step is one long command. */
+  public synchronized void repeatSometimes() {
     if (System.nanoTime() - told >= every.toNanos()) {
       told = System.nanoTime();
-      tell(line.get());
+      tell(step.get());
     }
   }
 }
