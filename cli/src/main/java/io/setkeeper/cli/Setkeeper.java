@@ -131,8 +131,12 @@ record Setkeeper(Environment environment) implements Streams.Root {
    * options of every command would take longer than most commands run.
    */
   static CommandLine parser(List<String> args, Environment environment) {
-    String first = args.isEmpty() || args.getFirst().equals("help") ? "" : args.getFirst();
-    List<Class<?>> called = COMMANDS.stream().filter(it -> name(it).equals(first)).toList();
+    if (args.isEmpty() || (args.size() == 1 && args.getFirst().startsWith("-"))) {
+      // The help takes its list of commands from a text.
+      return parserOf(List.of(CommandLine.HelpCommand.class), environment);
+    }
+    List<String> names = args.stream().limit(args.getFirst().equals("help") ? 2 : 1).toList();
+    List<Class<?>> called = COMMANDS.stream().filter(it -> names.contains(name(it))).toList();
     return parserOf(called.isEmpty() ? COMMANDS : called, environment);
   }
 
