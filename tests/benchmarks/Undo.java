@@ -26,7 +26,9 @@ import org.bson.conversions.Bson;
  * --collection} beside little and much other data.
  *
  * <p>Run it like {@link Recovery}: {@code e2e/cluster enter java -cp 'cli/target/dist/lib/*'
- * tests/benchmarks/Undo.java [--megabytes 1000] [--ballast 9000] [--mongod-image IMAGE]}.
+ * tests/benchmarks/Undo.java [--megabytes 1000] [--ballast 10000] [--mongod-image IMAGE]}. With
+ * {@code --ballast}, it compares the restores beside a tenth of these megabytes and beside all of
+ * them, which takes about three times as much disk.
  */
 public final class Undo {
   private static final int WRONG = 50_000;
@@ -52,8 +54,9 @@ public final class Undo {
 
   public static void main(String[] args) throws Exception {
     Figures figures = new Figures();
-    int megabytes = Integer.parseInt(Harness.option(args, "--megabytes", "1000"));
-    figures.column(megabytes + " MB");
+    int ballast = Integer.parseInt(Harness.option(args, "--ballast", "0"));
+    int megabytes = ballast > 0 ? 1 : Integer.parseInt(Harness.option(args, "--megabytes", "1000"));
+    figures.column(Math.max(megabytes, ballast) + " MB");
     Harness harness = new Harness(1000);
     Path directory = Files.createTempDirectory("setkeeper-figures-");
     try (ClusterSet cluster = new ClusterSet(harness, args);
@@ -78,8 +81,7 @@ public final class Undo {
             RecoveryData data =
                 new RecoveryData(reference.mountSecret(), new SmallOrders(megabytes));
             try (MongoClient client = RecoveryData.connect(data.secret())) {
-              new Undo(figures, reference, data, client)
-                  .run(Integer.parseInt(Harness.option(args, "--ballast", "9000")));
+              new Undo(figures, reference, data, client).run(ballast);
             }
           });
     } finally {
@@ -90,19 +92,17 @@ public final class Undo {
   }
 
   private void run(int ballast) {
-    figures.part(
-        "load",
-        () -> {
-          data.load();
-          backUp();
-        });
-    figures.part("undo", this::underAWriter);
-    figures.part("small", this::restoreCoupons);
-    if (ballast > 0) {
-      figures.part("ballast", () -> addBallast(ballast));
-      figures.part("large", this::restoreCoupons);
-      figures.compare("restore --collection (s)", "large", "small");
+    figures.part("load", data::load);
+    if (ballast == 0) {
+      figures.part("backup", this::backUp);
+      figures.part("undo", this::underAWriter);
+      return;
     }
+    figures.part("a tenth", () -> addBallast(ballast / 10));
+    figures.part("small", this::restoreCoupons);
+    figures.part("the rest", () -> addBallast(ballast - ballast / 10));
+    figures.part("large", this::restoreCoupons);
+    figures.compare("restore --collection (s)", "large", "small");
   }
 
   /** The writer makes 100 scattered updates a second, one in ten to an order of the accident. */
@@ -208,7 +208,7 @@ public final class Undo {
   private void addBallast(int megabytes) {
     MongoCollection<Document> scans =
         RecoveryData.collection(client, "scans").withWriteConcern(WriteConcern.W3);
-    Random random = new Random(5);
+    Random random = new Random(megabytes);
     for (int done = 0; done < megabytes; done += 10) {
       scans.insertMany(IntStream.range(0, 100).mapToObj(_ -> scan(random)).toList());
     }
