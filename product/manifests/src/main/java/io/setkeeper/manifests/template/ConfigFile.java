@@ -1,5 +1,6 @@
 package io.setkeeper.manifests.template;
 
+import io.setkeeper.manifests.text.Yaml;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -9,7 +10,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.exceptions.ComposerException;
 import org.snakeyaml.engine.v2.exceptions.ParserException;
@@ -194,7 +194,7 @@ public final class ConfigFile {
             .map(it -> it.matches(" *\\t\\s*[^#\\s].*") ? it : it.replace('\t', ' '))
             .collect(Collectors.joining("\n", "", "\n"));
     Iterator<Node> documents =
-        new Compose(LoadSettings.builder().build()).composeAllFromString(text).iterator();
+        new Compose(Yaml.settingsFor(text).build()).composeAllFromString(text).iterator();
     return documents.hasNext()
         ? Optional.of(documents.next())
             .filter(it -> !(it instanceof ScalarNode) || !text(it).isEmpty())

@@ -39,19 +39,31 @@ final class FileParts {
   }
 
   private void read(String text) {
-    String rest = text;
-    Form form = Form.DOCUMENT;
-    while (!rest.isEmpty()) {
+    int from = 0;
+    while (from < text.length()) {
       try {
-        NodeReader.Document document = DocumentReader.read(rest);
-        form = document.end() < rest.length() ? Form.JSON_IN_ROW : form;
-        add(rest.substring(0, document.end()), document.root(), form);
-        rest = rest.substring(document.end());
+        NodeReader.Document document = readFrom(text, from);
+        Form form = document.end() == text.length() ? Form.DOCUMENT : Form.JSON_IN_ROW;
+        add(text.substring(from, from + document.end()), document.root(), form);
+        from += document.end();
         start += document.end();
       } catch (SyntaxException fault) {
         throw fault.in(start);
       }
     }
+  }
+
+  /** Reads one of the JSON objects in a row, if possible without the text of the later ones. */
+  private static NodeReader.Document readFrom(String text, int from) {
+    int next = from == 0 ? -1 : text.indexOf("\n{", from);
+    if (next >= 0) {
+      try {
+        return DocumentReader.read(text.substring(from, next + "\n{".length()));
+      } catch (SyntaxException _) {
+        // That brace may begin an inner object.
+      }
+    }
+    return DocumentReader.read(text.substring(from));
   }
 
   private void add(String text, Optional<SourceNode> root, Form form) {

@@ -31,9 +31,6 @@ import org.snakeyaml.engine.v2.exceptions.Mark;
 
 /** The reader of a text with one document, in YAML or in JSON. Used once. */
 final class NodeReader {
-  private static final LoadSettings SETTINGS =
-      LoadSettings.builder().setCodePointLimit(Integer.MAX_VALUE).build();
-
   /**
    * A document.
    *
@@ -56,7 +53,8 @@ final class NodeReader {
 
   NodeReader(String text) {
     this.text = text;
-    this.events = new Parse(SETTINGS).parseString(text).iterator();
+    LoadSettings settings = Yaml.settingsFor(text).setCodePointLimit(Integer.MAX_VALUE).build();
+    this.events = new Parse(settings).parseString(text).iterator();
   }
 
   /**

@@ -3,11 +3,25 @@ package io.setkeeper.manifests.text;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.api.LoadSettingsBuilder;
 import tools.jackson.databind.JsonNode;
 
-/** The text of small parts of YAML. */
+/** The text of small parts of YAML, and the settings of its parser. */
 public final class Yaml {
+  private static final int SMALLEST_BUFFER = 1024;
+  private static final int MOST_REFILLS = 8;
+
   private Yaml() {}
+
+  /**
+   * The settings for parsing a text in linear time. Whenever the parser refills its buffer, it
+   * copies all that it has read of the current word or line. So the buffer grows with the text.
+   */
+  public static LoadSettingsBuilder settingsFor(String text) {
+    return LoadSettings.builder()
+        .setBufferSize(Math.max(SMALLEST_BUFFER, text.length() / MOST_REFILLS));
+  }
 
   /** A map with one indented line for each entry. */
   public static String map(Map<String, String> map, int indent) {

@@ -11,6 +11,7 @@ import io.setkeeper.manifests.UnusableManifest;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.model.ContainerVariables;
 import io.setkeeper.manifests.model.Kind;
+import io.setkeeper.manifests.text.Yaml;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -24,7 +25,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import tools.jackson.databind.JsonNode;
 
@@ -264,7 +264,7 @@ public final class Declarations {
       try {
         // JSON may be indented with tabs, which YAML forbids.
         Object parsed =
-            new Load(LoadSettings.builder().build()).loadFromString(text.replace('\t', ' '));
+            new Load(Yaml.settingsFor(text).build()).loadFromString(text.replace('\t', ' '));
         return parsed instanceof List<?> list ? read(list) : Optional.empty();
       } catch (YamlEngineException e) {
         return Optional.empty();

@@ -1,12 +1,12 @@
 package io.setkeeper.manifests.users;
 
 import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.text.Yaml;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.Node;
@@ -48,7 +48,7 @@ public final class KeyText {
       return Optional.empty();
     }
     try {
-      return new Compose(LoadSettings.builder().build())
+      return new Compose(Yaml.settingsFor(text).build())
           .composeString(text)
           .map(root -> root instanceof SequenceNode list ? list.getValue() : List.of(root))
           .map(keys -> keys.stream().flatMap(key -> fault(key).stream()).findFirst())
