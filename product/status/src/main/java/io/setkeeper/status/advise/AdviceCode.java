@@ -5,6 +5,7 @@ import io.setkeeper.core.diagnostic.DiagnosticCode;
 /** The codes of the findings of {@code advise}. */
 public enum AdviceCode implements DiagnosticCode {
   INDEX_MISSING("An index would make slow operations examine far fewer documents"),
+  INDEX_MISMATCH("A text or geospatial index does not fit the searches of its collection"),
   INDEX_CANNOT_HELP("Slow operations examine many documents, and no new index can prevent that"),
   INDEX_UNKNOWN(
       "Slow operations examine many documents, and it is not known whether a new index helps"),

@@ -34,10 +34,17 @@ record IndexFindings(List<SlowShape> shapes, AdviceCommands commands, SlowLog.Pe
                 .filter(it -> it.time().compareTo(WORTH_AN_INDEX) >= 0)
                 .map(this::missing),
             advice.withoutIndex().stream()
-                .filter(it -> !it.isSolved() && it.shape().totals().get(Measure.MEASURED) > 0)
-                .filter(it -> ownTime(it.shape().totals()).compareTo(costly()) >= 0)
+                .filter(it -> !it.isSolved() && isWorthReporting(it))
                 .map(this::withoutIndex))
         .toList();
+  }
+
+  /** Without its kind of index, {@code $near} fails at once, and reports no figures. */
+  private boolean isWorthReporting(NoIndex it) {
+    SlowTotals totals = it.shape().totals();
+    return totals.get(Measure.MEASURED) > 0
+        ? ownTime(totals).compareTo(costly()) >= 0
+        : it.isMismatch();
   }
 
   /** The operation in a sentence. */
@@ -81,17 +88,19 @@ record IndexFindings(List<SlowShape> shapes, AdviceCommands commands, SlowLog.Pe
         it.cause() == NoIndex.Cause.INDEXED
             || (it.cause() == NoIndex.Cause.NEEDS_MOST && !shape.plan().contains("COLLSCAN"));
     String remedy = it.reason() + " " + it.change();
+    AdviceCode code = AdviceCode.INDEX_CANNOT_HELP;
     if (it.isCertain()) {
       remedy = "No new index helps. " + remedy;
+    } else if (it.isMismatch()) {
+      code = AdviceCode.INDEX_MISMATCH;
     } else if (!it.awaitsIndex()) {
+      code = AdviceCode.INDEX_UNKNOWN;
       remedy += " It is not known whether a new index helps it as it is";
     }
     return (isEfficient ? Rank.MINOR_QUERY : rank(shape.totals()))
         .of(
             (double) shape.time().toMillis(),
-            it.isCertain() || it.awaitsIndex()
-                ? AdviceCode.INDEX_CANNOT_HELP
-                : AdviceCode.INDEX_UNKNOWN,
+            code,
             "collection/" + shape.query().namespace(),
             describe(shape) + cost(shape.totals()),
             remedy.replaceFirst("\\.$", ""),

@@ -175,6 +175,63 @@ class AdviceIT {
   }
 
   @Test
+  void theTextIndexWithTheNamedPrefixCutsTheWorkToATenth() {
+    mongod.fill("c", 4000, "{folder: <100>, body: 'w<2>'}");
+    mongod.index(List.of("{key: {body: 'text'}}"));
+    String command = "{find: 'c', filter: {folder: 5, $text: {$search: 'w1'}}}";
+    String everywhere = "{find: 'c', filter: {$text: {$search: 'none'}}}";
+    long before = mongod.examined(command);
+    assertThat(mismatch(mongod.run(command, everywhere))).contains("Other text searches");
+
+    String remedy = mismatch(mongod.run(command));
+
+    mongod.shop().getCollection("c").dropIndexes();
+    createIndexIn(remedy);
+    assertThat(mongod.examined(command) * 10).isLessThanOrEqualTo(before);
+    mongod.runFailing(everywhere);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          2dsphere ; $geoWithin: {$box: [[1, 1], [3, 3]]}
+          2dsphere ; $geoWithin: {$polygon: [[1, 1], [3, 1], [3, 3]]}
+          2dsphere ; $geoWithin: {$center: [[5, 5], 2]}
+          2dsphere ; $near: [5, 5], $maxDistance: 2
+          2d ; $geoWithin: {$geometry: {type: 'Polygon', coordinates: [[[1, 1], [3, 1], [3, 3], [1, 1]]]}}
+          2d ; $geoIntersects: {$geometry: {type: 'Point', coordinates: [5, 5]}}
+          2d ; $near: {$geometry: {type: 'Point', coordinates: [5, 5]}, $maxDistance: 200000}
+          2d ; $nearSphere: {$geometry: {type: 'Point', coordinates: [5, 5]}, $maxDistance: 200000}
+          """)
+  void theNamedGeospatialIndexServesTheSearch(String kind, String condition) {
+    mongod.fill("c", 4000, "{at: [<90>, <80>]}");
+    mongod.index(List.of("{key: {at: '%s'}}".formatted(kind)));
+    String command = "{find: 'c', filter: {at: {%s}}}".formatted(condition);
+    SlowLog log = condition.startsWith("$near") ? mongod.runFailing(command) : mongod.run(command);
+
+    createIndexIn(mismatch(log));
+
+    assertThat(mongod.examined(command)).isLessThan(400);
+  }
+
+  /** The remedy of the only finding, which must be a mismatch. */
+  private static String mismatch(SlowLog log) {
+    List<Advice.Finding> findings = findings(log);
+    assertThat(findings)
+        .singleElement()
+        .returns(AdviceCode.INDEX_MISMATCH, it -> it.diagnostic().code());
+    return findings.getFirst().diagnostic().remedy();
+  }
+
+  private static void createIndexIn(String remedy) {
+    String key = remedy.substring(remedy.indexOf('{'), remedy.indexOf('}') + 1);
+    mongod.index(List.of("{key: %s}".formatted(key)));
+  }
+
+  @Test
   void noCommandHidesAnIndexThatTheLogShowsInAHint() {
     mongod.fill("c", 2000, "{customer: <n>, due: <30>}");
     mongod.index(List.of("{key: {customer: 1}, name: 'short'}", "{key: {customer: 1, due: 1}}"));

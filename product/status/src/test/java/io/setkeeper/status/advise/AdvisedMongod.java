@@ -1,7 +1,9 @@
 package io.setkeeper.status.advise;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.mongodb.MongoCommandException;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoDatabase;
@@ -107,13 +109,26 @@ final class AdvisedMongod implements AutoCloseable, Commands {
 
   /** Runs commands, and returns their log as if each had taken nine seconds. */
   SlowLog run(String... commands) {
-    try (InputStream in = start()) {
+    return logOf(() -> {
       for (String command : commands) {
         Document reply = shop.runCommand(Document.parse(command));
         if (reply.containsKey("writeErrors")) {
           throw new AssertionError(command + " failed: " + reply);
         }
       }
+    });
+  }
+
+  /** The same for a command that must fail. */
+  SlowLog runFailing(String command) {
+    return logOf(() ->
+        assertThatThrownBy(() -> shop.runCommand(Document.parse(command)))
+            .isInstanceOf(MongoCommandException.class));
+  }
+
+  private SlowLog logOf(Runnable commands) {
+    try (InputStream in = start()) {
+      commands.run();
       String lines =
           new String(in.readAllBytes(), UTF_8)
               .replaceAll("\"durationMillis\":\\d+", "\"durationMillis\":9000")

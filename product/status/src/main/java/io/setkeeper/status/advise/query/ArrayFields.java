@@ -41,8 +41,8 @@ record ArrayFields(Set<String> known) {
         equality, sort, need.range().stream().filter(it -> take(it, true, taken)).toList());
   }
 
-  /** Adds the arrays on a field's path to those of the key, unless one would be parallel. */
-  private boolean take(String field, boolean byName, List<String> taken) {
+  /** The parts of a field's path that may be arrays. */
+  List<String> on(String field, boolean byName) {
     List<String> arrays = new ArrayList<>();
     String path = "";
     for (String part : field.split("\\.", -1)) {
@@ -51,6 +51,12 @@ record ArrayFields(Set<String> known) {
         arrays.add(path);
       }
     }
+    return arrays;
+  }
+
+  /** Adds the arrays on a field's path to those of the key, unless one would be parallel. */
+  private boolean take(String field, boolean byName, List<String> taken) {
+    List<String> arrays = on(field, byName);
     boolean fits =
         arrays.stream()
             .allMatch(one -> taken.stream().allMatch(it -> isWithin(one, it) || isWithin(it, one)));

@@ -21,6 +21,8 @@ import tools.jackson.databind.JsonNode;
  * @param isPlain whether its stages need every document that its first filter matches, or are a
  *     sort with a limit
  * @param isOpaque whether no index can serve any of its conditions
+ * @param textEqualities the fields with an equality beside its {@code $text}, if it has one
+ * @param geoIndexes the kind of geospatial index that each field needs
  */
 record CollectionScan(
     String namespace,
@@ -31,7 +33,9 @@ record CollectionScan(
     Optional<String> distinct,
     Optional<Cause> rewrite,
     boolean isPlain,
-    boolean isOpaque) {
+    boolean isOpaque,
+    Optional<List<String>> textEqualities,
+    Map<String, String> geoIndexes) {
   private static final Set<String> PLAIN =
       Set.of(
           "$match $sort $skip $limit $project $set $addFields $unset $unwind $group $count collation"
@@ -120,6 +124,7 @@ record CollectionScan(
       rewrite = isLimited ? Optional.empty() : Optional.of(Cause.GROUP_ORDER);
     }
     boolean isOpaque = conditions.isOpaque();
+    Optional<List<String>> textEqualities = conditions.textEqualities();
     return new CollectionScan(
         namespace,
         conditions.branches(),
@@ -129,7 +134,9 @@ record CollectionScan(
         distinct,
         rewrite,
         isPlain,
-        isOpaque);
+        isOpaque,
+        textEqualities,
+        conditions.geoIndexes());
   }
 
   /** The reads of other collections, also from within those. */

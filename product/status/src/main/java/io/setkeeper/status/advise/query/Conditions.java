@@ -51,6 +51,7 @@ final class Conditions {
   private final List<String> changed = new ArrayList<>();
   private final Set<String> arrays = new TreeSet<>();
   private final Set<String> present = new TreeSet<>();
+  private final Map<String, String> geoIndexes = new TreeMap<>();
   private int depth;
 
   /** Whether it is one of several branches of an {@code $or} that has conditions beside it. */
@@ -134,7 +135,10 @@ final class Conditions {
         }
         case "$all", "$elemMatch" -> elements(field, operand);
         case "$not", "$type" -> unserved.add(Cause.UNSELECTIVE);
-        case "$near", "$nearSphere", "$geoWithin", "$geoIntersects" -> unserved.add(Cause.GEO);
+        case "$near", "$nearSphere", "$geoWithin", "$geoIntersects" -> {
+          unserved.add(Cause.GEO);
+          geoIndex(entry.getKey(), firstName(operand)).ifPresent(it -> geoIndexes.put(field, it));
+        }
         case "$size" -> {
           arrays.add(field);
           unserved.add(Cause.COMPUTED);
@@ -142,6 +146,16 @@ final class Conditions {
         default -> unserved.add(Cause.UNKNOWN);
       }
     }
+  }
+
+  /** The only kind of index that serves a geospatial operator; empty if both kinds do. */
+  private static Optional<String> geoIndex(String operator, String geometry) {
+    if (operator.equals("$geoIntersects") || geometry.equals("$geometry")) {
+      return Optional.of("2dsphere");
+    }
+    boolean isFlat =
+        operator.equals("$near") || Set.of("$box", "$polygon", "$center").contains(geometry);
+    return isFlat ? Optional.of("2d") : Optional.empty();
   }
 
   private void elements(String field, JsonNode operand) {
@@ -268,6 +282,25 @@ final class Conditions {
         && Set.of(Cause.COMPUTED).containsAll(unserved)
         && alternatives.stream()
             .allMatch(or -> or.valueStream().anyMatch(it -> with(it, false).isOpaque()));
+  }
+
+  /** The kind of geospatial index that each field needs, also inside an {@code $or}. */
+  Map<String, String> geoIndexes() {
+    Map<String, String> all = new TreeMap<>(geoIndexes);
+    alternatives.forEach(or -> or.forEach(it -> all.putAll(with(it, false).geoIndexes())));
+    return all;
+  }
+
+  /**
+   * The fields with an equality beside its {@code $text}; empty if it is no text search. Ask before
+   * {@link #branches}.
+   */
+  Optional<List<String>> textEqualities() {
+    if (unserved.contains(Cause.SEARCH)) {
+      return Optional.of(fields.keySet().stream().filter(it -> is(it, Kind.EQUALITY)).toList());
+    }
+    boolean isInOr = alternatives.stream().anyMatch(or -> !or.findValues("$text").isEmpty());
+    return isInOr ? Optional.of(List.of()) : Optional.empty();
   }
 
   /** The field whose existence is the only condition. */

@@ -2,13 +2,17 @@ package io.setkeeper.status.advise.query;
 
 import io.setkeeper.manifests.json.Json;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * An index of a collection. The filter of a partial index has values, so it is not kept.
  *
+ * @param kinds those of its fields that have no direction, such as {@code 2d} or {@code text}
  * @param arrays the paths in its key at which documents have had arrays; empty if unknown
  * @param isPartial whether it omits documents: it is partial or sparse
  * @param hasDuty whether it does more than serve queries: it is unique, TTL, or that of {@code _id}
@@ -20,6 +24,7 @@ public record ExistingIndex(
     String name,
     List<KeyField> key,
     Type type,
+    Map<String, String> kinds,
     Optional<List<String>> arrays,
     IndexCollation collation,
     boolean isUnique,
@@ -28,6 +33,7 @@ public record ExistingIndex(
     boolean hasDuty,
     long bytes,
     Optional<Instant> since) {
+  private static final String TEXT_KEY = "_fts";
 
   /** What an index can serve. */
   public enum Type {
@@ -85,10 +91,18 @@ public record ExistingIndex(
       JsonNode spec, long bytes, Optional<Instant> since, Optional<List<String>> arrays) {
     List<KeyField> key = KeyField.of(spec.path("key"));
     boolean isUnique = isSet(spec, "unique") || key.equals(List.of(new KeyField("_id", 1)));
+    Map<String, String> kinds = new LinkedHashMap<>();
+    // The key of a text index has _fts and _ftsx in the place of its text fields.
+    spec.path("weights").propertyNames().forEach(it -> kinds.put(it, "text"));
+    spec.path("key")
+        .propertyStream()
+        .filter(it -> it.getValue().isString() && !it.getKey().equals(TEXT_KEY))
+        .forEach(it -> kinds.put(it.getKey(), it.getValue().asString()));
     return new ExistingIndex(
         Json.text(spec, "name"),
         key,
         Type.of(spec.path("key")),
+        kinds,
         arrays,
         IndexCollation.of(spec.path("collation")),
         isUnique,
@@ -108,6 +122,25 @@ public record ExistingIndex(
   /** Whether all its fields are ascending or descending. */
   boolean isOrdered() {
     return type == Type.ORDERED;
+  }
+
+  /** The fields before the text fields of a text index. */
+  List<String> textPrefix() {
+    return key.stream().map(KeyField::name).takeWhile(it -> !it.equals(TEXT_KEY)).toList();
+  }
+
+  /** The key of a text index for {@code createIndex}, with more fields in its prefix. */
+  String textKeyWith(List<String> prefix) {
+    ObjectNode fields = Json.object();
+    for (KeyField field : key) {
+      if (field.name().equals(TEXT_KEY)) {
+        prefix.forEach(it -> fields.put(it, 1));
+        kinds.keySet().forEach(it -> fields.put(it, "\"text\""));
+      } else if (!field.name().equals("_ftsx")) {
+        fields.put(field.name(), field.direction());
+      }
+    }
+    return QueryShape.literal(fields);
   }
 
   /** Whether a {@code planSummary} names it. A plan doesn't tell wildcard indexes apart. */

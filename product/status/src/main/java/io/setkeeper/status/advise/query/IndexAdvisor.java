@@ -61,7 +61,7 @@ public final class IndexAdvisor {
             known.computeIfAbsent(
                 it.namespace(), name -> ArrayFields.of(it, scans.getOrDefault(name, List.of())));
     for (SlowShape shape : shapes.stream().sorted(SlowShape.BY_TIME).toList()) {
-      ShapeAdvisor advisor = new ShapeAdvisor(shape, byName, arrays);
+      ShapeAdvisor advisor = new ShapeAdvisor(shape, byName, scans, arrays);
       wanted.addAll(advisor.wanted());
       advisor.cause().ifPresent(withoutIndex::add);
     }
@@ -135,7 +135,7 @@ public final class IndexAdvisor {
       if (isTaken()) {
         members.forEach(it ->
             withoutIndex.add(
-                new NoIndex(it.shape(), NoIndex.Cause.UNKNOWN, Optional.empty(), false)));
+                new NoIndex(it.shape(), NoIndex.Cause.UNKNOWN, List.of(), false)));
         return Optional.empty();
       }
       List<String> notes = new ArrayList<>();

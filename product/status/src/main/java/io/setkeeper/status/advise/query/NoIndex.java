@@ -1,14 +1,22 @@
 package io.setkeeper.status.advise.query;
 
+import java.util.List;
 import java.util.Optional;
 
 /**
  * A shape that examines many documents, and for which no index is suggested.
  *
- * @param index the name of the existing index that the cause is about
+ * @param names those in the cause's sentences, beginning with the existing index that it is about
  * @param isCertain whether no index could make it examine much less
  */
-public record NoIndex(SlowShape shape, Cause cause, Optional<String> index, boolean isCertain) {
+public record NoIndex(SlowShape shape, Cause cause, List<String> names, boolean isCertain) {
+  private static final String LACKS_PREFIX =
+      "Its text index %1$s lacks the prefix %2$s, so it reads every entry for its words.";
+  private static final String REPLACE_TEXT_INDEX =
+      "A collection has only one text index, so drop it, and create %3$s with the same options."
+          + " $text fails until that is built. Then every $text search needs an equality on %2$s,"
+          + " and a write fails if it puts an array there.";
+
   /** Why no index is suggested. Of several causes in a filter, the first is reported. */
   public enum Cause {
     EXISTS_NOW("The index %s exists now, and serves it.", "Nothing is left to do."),
@@ -56,8 +64,19 @@ public record NoIndex(SlowShape shape, Cause cause, Optional<String> index, bool
     SEARCH(
         "It is a text search, which reads every document that has one of its words.",
         "Search for rarer words, or begin the text index with a field that each search compares."),
+    TEXT_PREFIX(LACKS_PREFIX, REPLACE_TEXT_INDEX),
+    TEXT_PREFIX_CONFLICT(
+        LACKS_PREFIX,
+        "Other text searches in the log lack that equality, and would fail with the prefix: change them first. "
+            + REPLACE_TEXT_INDEX),
+    NEEDS_2D(
+        "The 2dsphere index %1$s can't serve $box, $polygon, $center, or $near with a coordinate pair.",
+        "Write it as GeoJSON with $geometry, which measures on a sphere. Or create the 2d index %2$s, which accepts only coordinate pairs, and which a $geoNear without a key then uses."),
+    NEEDS_2DSPHERE(
+        "The 2d index %1$s can't serve a search with GeoJSON.",
+        "Create the index %2$s, which accepts only valid longitudes and latitudes. Or search with $box, $polygon, $centerSphere or a coordinate pair."),
     GEO(
-        "It is a geospatial search, which only a 2dsphere or 2d index serves.",
+        "It is a geospatial search, which needs a 2dsphere index for GeoJSON, or a 2d index for $box, $polygon and $center.",
         "If the field has none, check its values first: such an index rejects invalid locations."),
     DATA_KEY(
         "The name of a field in its filter is data, so an ordinary index would serve one name.",
@@ -120,13 +139,19 @@ public record NoIndex(SlowShape shape, Cause cause, Optional<String> index, bool
     return cause == Cause.BUILDING || cause == Cause.HIDDEN;
   }
 
+  /** Whether another text or geospatial index would serve it. That one can make operations fail. */
+  public boolean isMismatch() {
+    return List.of(Cause.TEXT_PREFIX, Cause.TEXT_PREFIX_CONFLICT, Cause.NEEDS_2D, Cause.NEEDS_2DSPHERE)
+        .contains(cause);
+  }
+
   /** The cause as a printable sentence. */
   public String reason() {
-    return cause.reason.replace("%s", QueryShape.printable(index.orElse("")));
+    return QueryShape.printable(cause.reason.formatted(names.toArray()));
   }
 
   /** What helps instead, as a sentence. */
   public String change() {
-    return cause.change;
+    return QueryShape.printable(cause.change.formatted(names.toArray()));
   }
 }

@@ -1,5 +1,6 @@
 package io.setkeeper.status.advise.query;
 
+import io.setkeeper.manifests.json.Json;
 import io.setkeeper.status.advise.query.NoIndex.Cause;
 import io.setkeeper.status.advise.query.SlowTotals.Measure;
 import java.time.Instant;
@@ -37,6 +38,7 @@ final class ShapeAdvisor {
 
   private final SlowShape shape;
   private final Map<String, CollectionFacts> collections;
+  private final Map<String, List<CollectionScan>> scans;
   private final Function<CollectionFacts, ArrayFields> arrays;
   private final JsonNode pipeline;
   private final String plan;
@@ -50,8 +52,10 @@ final class ShapeAdvisor {
   ShapeAdvisor(
       SlowShape shape,
       Map<String, CollectionFacts> collections,
+      Map<String, List<CollectionScan>> scans,
       Function<CollectionFacts, ArrayFields> arrays) {
     this.shape = shape;
+    this.scans = scans;
     this.arrays = arrays;
     this.collections = collections;
     this.pipeline = shape.query().pipeline();
@@ -106,9 +110,78 @@ final class ShapeAdvisor {
       joins.forEach(it -> adviseJoin(it, collation, others));
     }
     CollectionScan scan = CollectionScan.of(collection.namespace(), pipeline);
-    if (isMeasured() ? own >= MIN_EXAMINED : readsEverything(scan, collection)) {
+    boolean isWasteful = own >= MIN_EXAMINED && !needsMost(own);
+    if ((isWasteful || !isMeasured()) && !has("hint")) {
+      scan.geoIndexes().forEach((field, kind) -> adviseGeo(field, kind, collection));
+    }
+    if (isWasteful && !has("truncated")) {
+      scan.textEqualities().ifPresent(it -> adviseText(it, collection, collation));
+    }
+    boolean isExplained = causes.stream().anyMatch(NoIndex::isMismatch);
+    if (!isExplained && (isMeasured() ? own >= MIN_EXAMINED : readsEverything(scan, collection))) {
       adviseScan(scan, collection, collation, own);
     }
+  }
+
+  /** Notes if a field has a geospatial index, but not of the kind that its condition needs. */
+  private void adviseGeo(String field, String kind, CollectionFacts collection) {
+    List<ExistingIndex> indexes =
+        collection.indexes().stream()
+            .filter(it -> it.type() == ExistingIndex.Type.GEO && it.kinds().containsKey(field))
+            .toList();
+    Optional<ExistingIndex> fitting =
+        indexes.stream()
+            .filter(it -> kind.equals(it.kinds().get(field)))
+            .min(Comparator.comparing(it -> !it.isIn(plan)));
+    if (fitting.isEmpty() && !indexes.isEmpty()) {
+      String key = QueryShape.literal(Json.object().put(field, ShapeWriter.quoted(kind)));
+      Cause cause = kind.equals("2d") ? Cause.NEEDS_2D : Cause.NEEDS_2DSPHERE;
+      causes.add(new NoIndex(shape, cause, List.of(indexes.getFirst().name(), key), false));
+    }
+    fitting
+        .filter(it -> it.isHidden() || (isNewer(it) && !it.isIn(plan)))
+        .ifPresent(this::notYetUsed);
+  }
+
+  /**
+   * Notes if the text index lacks equalities as its prefix. A search without them would then fail,
+   * so it prefers those that all searches in the log have. A prefix can't be an array.
+   */
+  private void adviseText(
+      List<String> equalities, CollectionFacts collection, IndexCollation collation) {
+    Optional<ExistingIndex> found =
+        collection.indexes().stream()
+            .filter(it -> it.type() == ExistingIndex.Type.TEXT && it.collation().matches(collation))
+            .findFirst();
+    if (found.isEmpty()) {
+      return;
+    }
+    ExistingIndex index = found.get();
+    List<String> missing =
+        equalities.stream()
+            .filter(it -> !index.textPrefix().contains(it) && !index.kinds().containsKey(it))
+            .filter(it -> arrays.apply(collection).on(it, true).isEmpty())
+            .toList();
+    List<String> shared = new ArrayList<>(missing);
+    scans
+        .getOrDefault(collection.namespace(), List.of())
+        .forEach(it -> it.textEqualities().ifPresent(shared::retainAll));
+    if (!index.textPrefix().isEmpty() && isNewer(index) && !index.isIn(plan)) {
+      notYetUsed(index);
+    } else if (!missing.isEmpty()) {
+      List<String> prefix = shared.isEmpty() ? missing : shared;
+      Cause cause = shared.isEmpty() ? Cause.TEXT_PREFIX_CONFLICT : Cause.TEXT_PREFIX;
+      List<String> names =
+          List.of(index.name(), String.join(" and ", prefix), index.textKeyWith(prefix));
+      causes.add(new NoIndex(shape, cause, names, false));
+    }
+  }
+
+  /** Whether it returns or skips more than a tenth of what it examines. */
+  private boolean needsMost(long examined) {
+    long needed =
+        perOperation(totals.get(Measure.RETURNED)) + perOperation(totals.get(Measure.SKIPPED));
+    return isMeasured() && !has("$unwind") && needed * MIN_GAIN > examined;
   }
 
   /** For an operation that still runs or has failed, only the plan and the indexes can tell. */
@@ -158,8 +231,7 @@ final class ShapeAdvisor {
             && !List.of("count", "mapReduce").contains(shape.query().operation());
     Optional<Cause> obstacle =
         scan.branches().stream().flatMap(it -> obstacle(it, scan, isCounted).stream()).findFirst();
-    boolean needsMost =
-        isMeasured() && !has("$unwind") && (returned + skipped) * MIN_GAIN > examined;
+    boolean needsMost = needsMost(examined);
     boolean needsAll = needsMost && (returned + skipped) * 2 > examined;
     Optional<String> present = scan.branches().getFirst().onlyPresence();
     if (present.isPresent() && isCounted && !needsMost && !has("hint") && !has("truncated")) {
@@ -298,8 +370,7 @@ final class ShapeAdvisor {
   private void notYetUsed(ExistingIndex index) {
     Cause cause = index.since().isEmpty() ? Cause.BUILDING : Cause.EXISTS_NOW;
     causes.addFirst(
-        new NoIndex(
-            shape, index.isHidden() ? Cause.HIDDEN : cause, Optional.of(index.name()), false));
+        new NoIndex(shape, index.isHidden() ? Cause.HIDDEN : cause, List.of(index.name()), false));
   }
 
   /** An index that the query may use, or could if it weren't hidden. */
@@ -346,7 +417,7 @@ final class ShapeAdvisor {
   }
 
   private void refuse(Cause cause, Optional<ExistingIndex> index, boolean isCertain) {
-    causes.add(new NoIndex(shape, cause, index.map(ExistingIndex::name), isCertain));
+    causes.add(new NoIndex(shape, cause, index.map(ExistingIndex::name).stream().toList(), isCertain));
   }
 
   private boolean has(String stage) {

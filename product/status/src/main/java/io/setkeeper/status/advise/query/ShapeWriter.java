@@ -71,6 +71,8 @@ final class ShapeWriter {
                   + " $elemMatch $bitsAllSet $bitsAllClear $bitsAnySet $bitsAnyClear $near"
                   + " $nearSphere $geoWithin $geoIntersects $maxDistance $minDistance")
               .split(" "));
+  private static final List<String> GEOMETRIES =
+      List.of("$geometry", "$box", "$polygon", "$center", "$centerSphere");
   private static final Pattern STAGE = Pattern.compile("\\$\\w{1,40}");
   private static final Pattern ANCHORED =
       Pattern.compile("(\\^|\\\\A)([^.(\\[\\\\$]|\\\\[Q\\W])(?![*?])[^|]*");
@@ -191,6 +193,7 @@ final class ShapeWriter {
                   case "$all" -> each(operand, ShapeWriter::element);
                   case "$not" -> condition(operand);
                   case "$exists" -> String.valueOf(operand.asBoolean(true));
+                  case "$near", "$nearSphere", "$geoWithin" -> geometry(operand);
                   case "$elemMatch" ->
                       OPERATORS.contains(firstName(operand)) ? condition(operand) : filter(operand);
                   default -> VALUE;
@@ -198,6 +201,14 @@ final class ShapeWriter {
       }
     }
     return object(parts);
+  }
+
+  /** The operator that names a geometry; a plain value for a coordinate pair. */
+  private static String geometry(JsonNode value) {
+    // mongod also accepts GeoJSON without $geometry.
+    return value.has("coordinates")
+        ? stage("$geometry")
+        : GEOMETRIES.stream().filter(value::has).map(ShapeWriter::stage).findFirst().orElse(VALUE);
   }
 
   private static String element(JsonNode value) {

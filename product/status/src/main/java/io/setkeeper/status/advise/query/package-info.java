@@ -40,7 +40,9 @@
  *       make an index larger.
  *   <li>A filter that only tests for a field gets a sparse index.
  *   <li>Text, geospatial, wildcard and partial indexes, and those of time series, are never
- *       suggested.
+ *       suggested. A text index that lacks a prefix, and a geospatial index of the wrong kind, are
+ *       causes that name the right index. They have no command, because that index can make queries
+ *       and writes fail.
  * </ul>
  */
 @NullMarked

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class IndexAdvisorTest {
   private static final String DUE = "{'name':'due_1','key':{'due':1}}";
+  private static final String TEXT = "'_fts':'text','_ftsx':1";
   private static final String BY_DUE =
       "'planSummary':'IXSCAN { due: 1 }','keysExamined':5000,'docsExamined':5000,'nreturned':0";
   private static final String PAID =
@@ -229,6 +230,78 @@ class IndexAdvisorTest {
     String log = index.contains("'due'") ? line(PAID, BY_DUE) : line(PAID, SCAN);
 
     assertThat(advice(log, collection("orders", DUE, index))).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          {'at':{'$geoWithin':{'$box':[]}}} ; 2dsphere ; NEEDS_2D
+          {'at':{'$geoWithin':{'$center':[]}},'open':true} ; 2dsphere ; NEEDS_2D
+          {'$or':[{'at':{'$geoWithin':{'$polygon':[]}}},{'a':1}]} ; 2dsphere ; NEEDS_2D
+          {'at':{'$geoWithin':{'$geometry':{}}}} ; 2d ; NEEDS_2DSPHERE
+          {'at':{'$geoIntersects':{'$geometry':{}}}} ; 2d ; NEEDS_2DSPHERE
+          {'at':{'$near':{'type':'Point','coordinates':[1,1]}}} ; 2d ; NEEDS_2DSPHERE
+          {'at':{'$geoWithin':{'$box':[]}}} ; 2d ; GEO
+          {'at':{'$geoWithin':{'$centerSphere':[]}}} ; 2d ; GEO
+          {'at':{'$nearSphere':[1,1]}} ; 2dsphere ; GEO
+          {'to':{'$geoWithin':{'$box':[]}}} ; 2dsphere ; GEO
+          """)
+  void aGeospatialIndexOfTheWrongKindIsNamed(String filter, String kind, String expected) {
+    String index = "{'name':'old','key':{'at':'%s'}}".formatted(kind);
+
+    assertThat(advice(find(filter), collection("orders", index))).isEqualTo(expected);
+  }
+
+  private static String search(String conditions) {
+    return line(
+        "{'find':'orders','filter':{'$text':{'$search':'x'},%s}}".formatted(conditions),
+        SCAN.replace("COLLSCAN", "IXSCAN { _fts: \\'text\\', _ftsx: 1 }"));
+  }
+
+  private static CollectionFacts withTextIndex(String name, String key) {
+    return collection(
+        "orders", "{'name':'%s','key':{%s},'weights':{'body':1,'title':5}}".formatted(name, key));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          'a':1 ; old ; "" ; TEXT_PREFIX
+          'a':1,'$or':[{'b':1},{'c':1}] ; old ; "" ; TEXT_PREFIX
+          '$or':[{'a':1},{'a':2}] ; old ; "" ; SEARCH
+          'a':{'$in':[1,2]},'b':{'$gt':1},'tags':1,'title':'x' ; old ; "" ; SEARCH
+          'a':1 ; old ; 'a':1, ; SEARCH
+          'a':1 ; new ; 'a':1, ; EXISTS_NOW
+          """)
+  void onlyAnEqualityOnASingleValueIsThePrefixOfATextIndex(
+      String conditions, String name, String prefix, String expected) {
+    assertThat(advice(search(conditions), withTextIndex(name, prefix + TEXT))).isEqualTo(expected);
+  }
+
+  @Test
+  void aPrefixIsWhatAllTextSearchesCompareAndTheIndexKeepsItsOtherFields() {
+    CollectionFacts orders = withTextIndex("old", "'t':1," + TEXT + ",'a':1,'z':-1");
+
+    assertThat(result(search("'t':1,'a':1,'b':1") + search("'t':1,'a':1"), orders).withoutIndex())
+        .hasSize(2)
+        .allMatch(it ->
+            it.change().contains("create {t: 1, a: 1, body: \"text\", title: \"text\", z: -1} "));
+  }
+
+  @Test
+  void aPrefixThatWouldBreakAnotherTextSearchSaysSo() {
+    CollectionFacts orders = withTextIndex("old", TEXT);
+    String inOr = line("{'find':'orders','filter':{'$or':[{'a':1},{'$text':{}}]}}", "'nreturned':1");
+
+    assertThat(advice(search("'a':1") + search("'b':{'$gt':1}"), orders))
+        .isEqualTo("TEXT_PREFIX_CONFLICT SEARCH");
+    assertThat(advice(search("'a':1") + inOr, orders)).isEqualTo("TEXT_PREFIX_CONFLICT");
   }
 
   @Test

@@ -34,7 +34,8 @@ class ShapeWriterTest {
           |{'$nin':[<value>]}|{'$all':[<value>]}|{'$regex':'SECRET','$options':'SECRET'}
           |{'$exists':'SECRET'}|{'$not':<condition>}|{'$elemMatch':<filter>}|{'$size':424242}
           |{'$elemMatch':{'$lt':<value>}}|{'$geoWithin':{'$geometry':<value>}}|{'$eq':'$SECRET'}
-          |{'$all':[{'$elemMatch':<filter>}]}|{'$all':[{'$gt':1,'SECRET':1}]}|'$SECRET'\
+          |{'$all':[{'$elemMatch':<filter>}]}|{'$all':[{'$gt':1,'SECRET':1}]}|'$SECRET'
+          |{'$geoWithin':{'$SECRET':1,'$box':<value>}}|{'$near':<value>}\
           """,
           "expression",
           """
