@@ -20,18 +20,12 @@ import io.setkeeper.status.backup.DirectRepositoryReader;
 import io.setkeeper.status.backup.SetBackups;
 import io.setkeeper.status.backup.StoredCluster;
 import io.setkeeper.status.backup.StoredSets;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.ToIntFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -49,9 +43,6 @@ import tools.jackson.databind.node.ObjectNode;
           + KubernetesPermissions.WHICH_CLUSTER_TO_READ
     })
 public final class BackupListCommand implements Callable<Integer> {
-  /** A storage that only the pods can reach may not answer this machine at all. */
-  private static final Duration FROM_HERE = Duration.ofSeconds(30);
-
   private static final String PERMISSIONS = "get and list on statefulsets.apps and pods";
 
   @Mixin private Streams streams = new Streams();
@@ -106,17 +97,10 @@ public final class BackupListCommand implements Callable<Integer> {
       return print(directory.get().open(streams.environment()).list().withUntested(untested));
     }
     ClusterRepository theirs = new ClusterRepository(opened.kube(), statefulSet);
-    try (ExecutorService thread = Executors.newVirtualThreadPerTaskExecutor()) {
-      Callable<StoredSets> reading =
-          () -> theirs.open(streams.environment()).list().withUntested(untested);
-      return print(thread.invokeAny(List.of(reading), FROM_HERE.toSeconds(), TimeUnit.SECONDS));
-    } catch (TimeoutException e) {
-      return otherwise.applyAsInt("The repository is not reachable from this machine");
-    } catch (ExecutionException e) {
-      if (e.getCause() instanceof CommandException refusal) {
-        return otherwise.applyAsInt(refusal.what());
-      }
-      throw new IllegalStateException(e);
+    try {
+      return print(theirs.listIfReachable(streams.environment()).withUntested(untested));
+    } catch (CommandException refusal) {
+      return otherwise.applyAsInt(refusal.what());
     }
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.testkit.Cli;
+import io.setkeeper.testkit.ClosedPort;
 import io.setkeeper.testkit.FakeApi;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
@@ -45,15 +46,7 @@ class BackupsOfClusterIT {
       Map<String, String> variables = new HashMap<>(server.variables("shop"));
       variables.put("RESTIC_PASSWORD", "open-sesame");
       saveACopy(directory, variables);
-      ObjectNode secret = Json.object();
-      variables.forEach((name, value) ->
-          Json.with(secret, "data").put(name, value.getBytes(StandardCharsets.UTF_8)));
-      var _ =
-          api.with(SETS, "{\"items\": [%s]}".formatted(SET))
-              .with(SETS + "/mongo", SET)
-              .with(SECRET, secret.toString());
-      Cli setkeeper =
-          Cli.sandbox(directory, directory).at("--kubeconfig=" + api.kubeconfig(directory));
+      Cli setkeeper = cliOf(api, directory, variables);
 
       assertThat(setkeeper.ok("backups"))
           .contains("statefulset/mongo of the namespace shop", "1, the latest from");
@@ -62,6 +55,37 @@ class BackupsOfClusterIT {
       assertThat(setkeeper.ok("backups"))
           .contains("The Secret of the repository can't be read", "what the pods report");
     }
+  }
+
+  @Test
+  void anUnreachableBucketIsNotWaitedFor(@TempDir Path directory) throws IOException {
+    try (ClosedPort port = ClosedPort.reserve();
+        FakeApi api = new FakeApi()) {
+      Map<String, String> variables =
+          Map.of(
+              "RESTIC_REPOSITORY", "s3:http://127.0.0.1:%d/shop".formatted(port.number()),
+              "RESTIC_PASSWORD", "open-sesame",
+              "AWS_ACCESS_KEY_ID", "id",
+              "AWS_SECRET_ACCESS_KEY", "key",
+              "AWS_DEFAULT_REGION", "eu-west-1");
+
+      assertThat(cliOf(api, directory, variables).ok("backups"))
+          .contains("connection refused", "what the pods report")
+          .doesNotContain("made no progress");
+    }
+  }
+
+  /** The CLI for a cluster whose set has these variables in its Secret. */
+  private static Cli cliOf(FakeApi api, Path directory, Map<String, String> variables)
+      throws IOException {
+    ObjectNode secret = Json.object();
+    variables.forEach((name, value) ->
+        Json.with(secret, "data").put(name, value.getBytes(StandardCharsets.UTF_8)));
+    var _ =
+        api.with(SETS, "{\"items\": [%s]}".formatted(SET))
+            .with(SETS + "/mongo", SET)
+            .with(SECRET, secret.toString());
+    return Cli.sandbox(directory, directory).at("--kubeconfig=" + api.kubeconfig(directory));
   }
 
   private static void saveACopy(Path directory, Map<String, String> variables) throws IOException {

@@ -118,6 +118,7 @@ final class Activity {
     boolean hasJustStarted = System.nanoTime() - started < patience.report().toNanos();
     isMistake = ResticErrors.mistake(ResticErrors.asFinal(failure)).isPresent();
     isHopeless |= isMistake && hasJustStarted;
+    isHopeless |= !patience.reconnects() && ResticErrors.isUnreachable(failure);
     if (!now.equals(cause)) {
       cause = now;
       // The caller creates a missing repository, or reports the failure.
@@ -155,7 +156,7 @@ final class Activity {
 
   /** Why the run was ended. */
   synchronized String whyStuck() {
-    if (isMistake && (isHopeless || lastFailure != 0)) {
+    if (isHopeless || (isMistake && lastFailure != 0)) {
       return ResticErrors.asFinal(failure);
     }
     return "restic %s made no progress for %d s%s"

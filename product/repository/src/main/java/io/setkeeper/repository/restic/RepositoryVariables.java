@@ -20,6 +20,15 @@ public record RepositoryVariables(Map<String, String> all) {
   /** The variable with the storage's options. restic itself takes them only as arguments. */
   public static final String OPTIONS = "RESTIC_OPTIONS";
 
+  /**
+   * With {@code true} in this variable, restic does not wait for a storage that it can't reach,
+   * because the caller has another source.
+   */
+  public static final String HAS_FALLBACK = "SETKEEPER_REPOSITORY_HAS_FALLBACK";
+
+  /** The S3 client would try to connect ten times before restic reports the first failure. */
+  private static final String FEW_RETRIES = "s3.retries=2,";
+
   /** The variables that restic takes separately for the source of a copy. */
   private static final String OF_REPOSITORY = "RESTIC_(REPOSITORY|PASSWORD|KEY_HINT).*";
 
@@ -101,7 +110,11 @@ public record RepositoryVariables(Map<String, String> all) {
   }
 
   ResticOptions options() {
-    return ResticOptions.parse(all.getOrDefault(OPTIONS, ""));
+    return ResticOptions.parse((hasFallback() ? FEW_RETRIES : "") + all.getOrDefault(OPTIONS, ""));
+  }
+
+  boolean hasFallback() {
+    return Boolean.parseBoolean(all.get(HAS_FALLBACK));
   }
 
   public RepositoryVariables withPassword(String password) {

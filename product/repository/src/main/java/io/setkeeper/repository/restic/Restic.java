@@ -73,7 +73,13 @@ record Restic(
   }
 
   Restic(List<String> program, Map<String, String> environment, boolean seesAll) {
-    this(program, environment, seesAll, Listener.LOGGING, ResticTimeouts::with, false);
+    this(
+        program,
+        environment,
+        seesAll,
+        Listener.LOGGING,
+        arguments -> ResticTimeouts.with(arguments, environment),
+        false);
   }
 
   Restic {

@@ -143,6 +143,11 @@ final class ResticErrors {
     return RETRIED.matcher(line).find();
   }
 
+  /** Whether a request got no connection: the name is unknown, or the address is unreachable. */
+  static boolean isUnreachable(String lines) {
+    return lines.contains("dial tcp");
+  }
+
   /** Whether the cause of an error follows this line. */
   static boolean isUnfinished(String line) {
     return UNFINISHED.matcher(line).find();

@@ -2,6 +2,7 @@ package io.setkeeper.repository.restic;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -11,8 +12,9 @@ import java.util.Set;
  * @param idle the longest time without progress
  * @param failing the longest time without progress in which restic reports failed requests
  * @param report the time between two lines of progress
+ * @param reconnects whether restic may repeat a request for which it got no connection
  */
-record ResticTimeouts(Duration idle, Duration failing, Duration report) {
+record ResticTimeouts(Duration idle, Duration failing, Duration report, boolean reconnects) {
   private static final Duration REPORT = Duration.ofSeconds(30);
 
   /** The upload of hours must outlast a short outage. */
@@ -23,10 +25,21 @@ record ResticTimeouts(Duration idle, Duration failing, Duration report) {
   private static final ResticTimeouts QUESTION =
       new ResticTimeouts(Duration.ofMinutes(2), Duration.ofSeconds(15), REPORT);
 
+  /** A storage that only the pods can reach may refuse this machine, or not answer it at all. */
+  private static final ResticTimeouts WITH_FALLBACK =
+      new ResticTimeouts(Duration.ofSeconds(30), QUESTION.failing, REPORT, false);
+
   private static final Set<String> QUESTIONS = Set.of("snapshots", "cat", "list", "key", "version");
 
+  ResticTimeouts(Duration idle, Duration failing, Duration report) {
+    this(idle, failing, report, true);
+  }
+
   /** The limits of a command. */
-  static ResticTimeouts with(List<String> arguments) {
+  static ResticTimeouts with(List<String> arguments, Map<String, String> environment) {
+    if (new RepositoryVariables(environment).hasFallback()) {
+      return WITH_FALLBACK;
+    }
     return QUESTIONS.contains(arguments.getFirst()) ? QUESTION : TRANSFER;
   }
 }

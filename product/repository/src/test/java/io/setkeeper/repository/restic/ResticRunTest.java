@@ -96,6 +96,32 @@ class ResticRunTest {
     assertThat(delays).isEmpty();
   }
 
+  /** Lists with a restic whose first request fails, and whose second one succeeds later. */
+  private String listAfter(String failure, boolean hasFallback) throws InterruptedException {
+    String script =
+        """
+        echo 'Stat(<config/>) returned error, retrying after 1s: %s' >&2
+        sleep 3 && echo listed "$@"
+        """;
+    Map<String, String> environment =
+        Map.of("PATH", System.getenv("PATH"), RepositoryVariables.HAS_FALLBACK, "" + hasFallback);
+    return new Restic(List.of("/bin/sh", "-c", script.formatted(failure)), environment, false)
+        .read(directory, List.of("snapshots"));
+  }
+
+  @Test
+  void aCallerWithAFallbackDoesNotWaitForAConnection() throws Exception {
+    String failure = "dial tcp: lookup minio.storage.svc: no such host";
+
+    assertThatThrownBy(() -> listAfter(failure, true)).hasMessageEndingWith(failure);
+    assertThat(listAfter(failure, false)).isEqualTo("listed\n");
+  }
+
+  @Test
+  void aCallerWithAFallbackWaitsForASlowStorage() throws Exception {
+    assertThat(listAfter("503 Slow Down", true)).isEqualTo("listed --option=s3.retries=2\n");
+  }
+
   @Test
   void aRepositoryThatAnotherShardIsCreatingIsNoFailure() throws Exception {
     String script =

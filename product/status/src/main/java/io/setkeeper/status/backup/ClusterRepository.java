@@ -9,6 +9,7 @@ import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
+import io.setkeeper.repository.restic.RepositoryVariables;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +52,17 @@ public record ClusterRepository(Kube kube, JsonNode statefulSet) {
         .removeIf(name -> name.startsWith("RESTIC_PASSWORD") || name.equals("AWS_SESSION_TOKEN"));
     all.putAll(theirs);
     return new DirectRepositoryReader(address.text(), new Environment(all));
+  }
+
+  /**
+   * Lists the repository for a caller that can use the pods' reports instead.
+   *
+   * @throws CommandException if this machine can't read it, and at once if it can't connect
+   */
+  public StoredSets listIfReachable(Environment here) throws InterruptedException {
+    Map<String, String> all = new HashMap<>(here.variables());
+    all.put(RepositoryVariables.HAS_FALLBACK, "true");
+    return open(new Environment(all)).list();
   }
 
   /** The repository's password; empty if the container has it from a file or a command. */
