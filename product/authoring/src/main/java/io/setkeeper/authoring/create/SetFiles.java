@@ -21,6 +21,7 @@ import io.setkeeper.manifests.rule.RestoreTestCronJob;
 import io.setkeeper.manifests.sharding.ClusterParts;
 import io.setkeeper.manifests.sharding.PartFile;
 import io.setkeeper.manifests.template.ConfigMaps;
+import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.text.ObjectText;
 import io.setkeeper.manifests.text.ParsedFile;
 import io.setkeeper.manifests.text.Yaml;
@@ -40,7 +41,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
-import io.setkeeper.manifests.template.PodTemplate;
 
 /**
  * The files of a new replica set: the {@link BaseManifest} after the rules of {@code modernize},

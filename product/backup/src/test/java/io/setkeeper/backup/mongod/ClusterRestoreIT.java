@@ -365,12 +365,12 @@ class ClusterRestoreIT {
   }
 
   private CloneMongod recovered(BareServer set) throws InterruptedException {
+    Repository repository = repository(set.name());
+    Path oplog = directory.resolve(set.name() + "-oplog");
+    repository.restore(repository.list().segments().getFirst().id(), oplog);
     return new Restoration(
             Need.MONGOD.program(), directory.resolve("copy-" + set.name()), ReplayMode.SMALL_CACHE)
-        .recover(
-            copyOf(set),
-            new ArchivedOplog(
-                List.of(directory.resolve(set.name() + "-oplog")), Limit.endOf(inFlight)));
+        .recover(copyOf(set), new ArchivedOplog(List.of(oplog), Limit.endOf(inFlight)));
   }
 
   private BareServer original(String set, String role) throws IOException {

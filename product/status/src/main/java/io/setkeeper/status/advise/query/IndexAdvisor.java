@@ -134,8 +134,7 @@ public final class IndexAdvisor {
       }
       if (isTaken()) {
         members.forEach(it ->
-            withoutIndex.add(
-                new NoIndex(it.shape(), NoIndex.Cause.UNKNOWN, List.of(), false)));
+            withoutIndex.add(new NoIndex(it.shape(), NoIndex.Cause.UNKNOWN, List.of(), false)));
         return Optional.empty();
       }
       List<String> notes = new ArrayList<>();

@@ -141,7 +141,8 @@ public record NoIndex(SlowShape shape, Cause cause, List<String> names, boolean 
 
   /** Whether another text or geospatial index would serve it. That one can make operations fail. */
   public boolean isMismatch() {
-    return List.of(Cause.TEXT_PREFIX, Cause.TEXT_PREFIX_CONFLICT, Cause.NEEDS_2D, Cause.NEEDS_2DSPHERE)
+    return List.of(
+            Cause.TEXT_PREFIX, Cause.TEXT_PREFIX_CONFLICT, Cause.NEEDS_2D, Cause.NEEDS_2DSPHERE)
         .contains(cause);
   }
 

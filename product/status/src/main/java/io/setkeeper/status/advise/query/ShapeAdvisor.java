@@ -417,7 +417,8 @@ final class ShapeAdvisor {
   }
 
   private void refuse(Cause cause, Optional<ExistingIndex> index, boolean isCertain) {
-    causes.add(new NoIndex(shape, cause, index.map(ExistingIndex::name).stream().toList(), isCertain));
+    causes.add(
+        new NoIndex(shape, cause, index.map(ExistingIndex::name).stream().toList(), isCertain));
   }
 
   private boolean has(String stage) {

@@ -297,7 +297,8 @@ class IndexAdvisorTest {
   @Test
   void aPrefixThatWouldBreakAnotherTextSearchSaysSo() {
     CollectionFacts orders = withTextIndex("old", TEXT);
-    String inOr = line("{'find':'orders','filter':{'$or':[{'a':1},{'$text':{}}]}}", "'nreturned':1");
+    String inOr =
+        line("{'find':'orders','filter':{'$or':[{'a':1},{'$text':{}}]}}", "'nreturned':1");
 
     assertThat(advice(search("'a':1") + search("'b':{'$gt':1}"), orders))
         .isEqualTo("TEXT_PREFIX_CONFLICT SEARCH");
