@@ -41,7 +41,7 @@ final class Restores {
     }
   }
 
-  /** With {@code --to latest}, the time would include a wait of up to a minute for the archive. */
+  /** With {@code --to latest}, the time would include an upload of the oplog. */
   private void restore() throws Exception {
     set.awaitArchived(orders.written());
     Instant second = set.archived();

@@ -146,7 +146,11 @@ repository's Secrets are optional. The program recognizes it by SETKEEPER_SEED_U
 {{- end -}}
 {{- $_ := set $seed "env" (concat $env $seed.env) -}}
 {{- $_ = unset (first $seed.volumeMounts) "readOnly" -}}
-{{- include "setkeeper.followMemory" (list ($seed.resources | default dict) .) -}}
+{{- with include "setkeeper.higherMemory" (list ($seed.resources | default dict) .) -}}
+{{- /* With mongod's request too, the pod keeps its QoS class. */ -}}
+{{- $_ = set $seed.resources.limits "memory" . -}}
+{{- $_ = set $seed.resources "requests" (set ($seed.resources.requests | default dict) "memory" (($.Values.mongod.resources.requests).memory | default .)) -}}
+{{- end -}}
 {{- range $seed.envFrom }}{{ $_ = set .secretRef "optional" true }}{{ end -}}
 - name: seed
   args:
@@ -173,13 +177,12 @@ the CronJob, a work directory on the node's disk is requested, too.
 {{ toYaml $all }}
 {{- end }}
 
-{{/* Raises the default memory limit in a container's resources to mongod's. Takes the resources and a context. */}}
-{{- define "setkeeper.followMemory" -}}
-{{- $limits := (first .).limits -}}
-{{- with (((last .).Values.mongod.resources).limits).memory -}}
-{{- if and (eq (toString ($limits).memory) "2560Mi") (gt (include "setkeeper.bytes" . | float64) (include "setkeeper.bytes" "2560Mi" | float64)) -}}
-{{- $_ := set $limits "memory" . -}}
-{{- end -}}
+{{/* mongod's memory limit, if it is above the one in a container's resources. Takes these resources and a context. */}}
+{{- define "setkeeper.higherMemory" -}}
+{{- $own := ((first .).limits).memory -}}
+{{- $mongod := (((last .).Values.mongod.resources).limits).memory -}}
+{{- if and $own $mongod (gt (include "setkeeper.bytes" $mongod | float64) (include "setkeeper.bytes" $own | float64)) -}}
+{{- kindIs "string" $mongod | ternary $mongod (include "setkeeper.bytes" $mongod) -}}
 {{- end -}}
 {{- end }}
 

@@ -149,9 +149,11 @@ manifests may be for a set that runs a later one, so they have the image of depl
 
 {{/* A quantity in bytes. The API server rewrites a size such as 0.5Gi. */}}
 {{- define "setkeeper.bytes" -}}
-{{- $number := regexFind "^[0-9.]+" (toString .) -}}
+{{- $text := toString . -}}
+{{- if kindIs "float64" . }}{{ $text = printf "%.0f" . }}{{ end -}}
+{{- $number := regexFind "^[0-9.]+" $text -}}
 {{- $units := dict "m" 1e-3 "k" 1e3 "K" 1e3 "M" 1e6 "G" 1e9 "T" 1e12 "P" 1e15 "E" 1e18 -}}
 {{- $factor := 1.0 -}}
 {{- range list "Ki" "Mi" "Gi" "Ti" "Pi" "Ei" }}{{ $factor = mulf $factor 1024 }}{{ $_ := set $units . $factor }}{{ end -}}
-{{- mulf $number (get $units (trimPrefix $number (toString .)) | default 1) | printf "%.0f" -}}
+{{- mulf $number (get $units (trimPrefix $number $text) | default 1) | printf "%.0f" -}}
 {{- end }}

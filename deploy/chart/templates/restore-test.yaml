@@ -7,7 +7,9 @@
 {{- /* With --reuse-values, an older release has no such value. */}}
 {{- $default := dict "requests" (dict "cpu" "50m" "memory" "1Gi") "limits" (dict "memory" "2560Mi") }}
 {{- $resources := dig "resources" $default (.Values.backup.restoreTestJob | default dict) | default dict | deepCopy }}
-{{- include "setkeeper.followMemory" (list $resources .) }}
+{{- if and ($resources.requests).memory (eq (toString ($resources.limits).memory) "2560Mi") }}
+{{- with include "setkeeper.higherMemory" (list $resources .) }}{{ $_ := set $resources.limits "memory" . }}{{ end }}
+{{- end }}
 {{- $_ := set $tested "RestoreTestResources" $resources }}
 {{- $job := include "setkeeper.restoreTestJob" $tested }}
 ---

@@ -45,6 +45,30 @@ class RestoreTestJobTest {
         .asString("");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "2Gi, 2560Mi, 2560Mi, 2560Mi, 2560Mi",
+    "8Gi, 2560Mi, 2560Mi, 8Gi, 8Gi",
+    "8Gi, 4Gi, 4Gi, 8Gi, 4Gi"
+  })
+  void seedingAndTheDefaultTestGetAHigherMemoryLimitOfMongod(
+      String mongod, String backup, String chosen, String ofSeed, String ofTest) {
+    String limit = "%s.resources.limits.memory=%s ";
+    Release release =
+        rendered(
+            ENABLED
+                + limit.formatted("mongod", mongod)
+                + limit.formatted("backup", backup)
+                + limit.formatted("backup.restoreTestJob", chosen));
+
+    assertThat(release.object("StatefulSet mongo").at("/spec/template/spec/initContainers"))
+        .filteredOn(it -> it.path("name").asString().equals("seed"))
+        .map(it -> it.at("/resources/limits/memory").asString())
+        .containsExactly(ofSeed);
+    assertThat(template(release).at("/spec/containers/0/resources/limits/memory").asString())
+        .isEqualTo(ofTest);
+  }
+
   private static String size(Release release) {
     return release.object(PVC).at("/spec/resources/requests/storage").asString();
   }

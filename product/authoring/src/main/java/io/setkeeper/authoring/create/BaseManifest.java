@@ -244,8 +244,9 @@ record BaseManifest(NewSet set) {
           case "mongo" ->
               "# mongod sizes its cache by the memory limit. A CPU limit would delay heartbeats.\n"
                   + resources(Scalars.text(set.members().cpu()), memory, memory);
-          case "backup" -> backupComment() + backupResources(BackupMemory.LIMIT);
-          case SeedReport.CONTAINER -> backupResources(temporaryMongodLimit());
+          case "backup" -> backupComment() + backupResources();
+          case SeedReport.CONTAINER ->
+ temporaryMongodLimit().equals(BackupMemory.LIMIT) ? backupResources() : backupResources(memory, memory);
           default -> resources("50m", "160Mi", "256Mi");
         };
     return PodEditor.addFields(container, entry);
@@ -264,17 +265,20 @@ record BaseManifest(NewSet set) {
         : "# A restore test runs a second mongod. Only a very large write makes it reach the limit.\n";
   }
 
-  private String backupResources(String limit) {
+  private String backupResources() {
     if (hasRestoreTestJob()) {
-      String disk = "\n    %s: %s".formatted(BackupDisk.RESOURCE, BackupContainer.DISK_BESIDE_JOB);
-      return resources("50m", BackupContainer.MEMORY_BESIDE_JOB + disk, limit);
+      return backupResources(BackupContainer.MEMORY_BESIDE_JOB, BackupMemory.LIMIT);
     }
-    return resources(
-        "50m",
+    return backupResources(
         set.options().disablesRestoreTest()
             ? BackupContainer.MEMORY_WITHOUT_TEST
             : BackupContainer.MEMORY,
-        limit);
+        BackupMemory.LIMIT);
+  }
+
+  private String backupResources(String request, String limit) {
+    String disk = "\n    %s: %s".formatted(BackupDisk.RESOURCE, BackupContainer.DISK_BESIDE_JOB);
+    return resources("50m", hasRestoreTestJob() ? request + disk : request, limit);
   }
 
   private static String resources(String cpu, String request, String limit) {

@@ -262,7 +262,7 @@ public final class RestoreTestCronJob {
       PodTemplate.ofSpec(spec).allContainers().stream()
           .filter(it -> it.name().equals(container.name()) && it.tree().has("resources"))
           .forEach(it -> container.tree().asObject().set("resources", it.tree().get("resources")));
-      BackupMemory.follow(
+      BackupMemory.raiseRestoreTest(
           container.tree(),
           Stream.concat(Stream.of(set), bundle.clusterOf(set)).map(DeclaredSet::mongod).toList());
     }

@@ -77,6 +77,13 @@ class RestoreTestJobRuleTest {
     assertThat(pod(result).at("/spec/containers/0/resources/limits/memory").asString())
         .isEqualTo(test);
     assertThat(again(result, Runs.PLAIN).changes()).isEmpty();
+
+    List<Source> largest =
+        result.files().stream()
+            .map(it -> new Source(it.name(), it.text().replace("{memory: " + member, "{memory: 32Gi")))
+            .toList();
+    assertThat(pod(Modernizer.modernize(largest, Runs.PLAIN)).findValues("limits").toString())
+        .contains("32Gi");
   }
 
   @Test

@@ -28,7 +28,7 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * The CPU and memory of the pods that restore beside running members. They get mongod's, because
  * they do its work. If the Kubernetes cluster has no room for that, they fall back to those of the
- * backup container, with which the restore tests pass.
+ * backup container.
  *
  * <p>The fallback is in an annotation of the pod template, so any command can apply it. The
  * StatefulSets have the update strategy {@code OnDelete}, so that restarts no pod by itself.
