@@ -28,7 +28,8 @@ import org.bson.conversions.Bson;
  * <p>Run it like {@link Recovery}: {@code e2e/cluster enter java -cp 'cli/target/dist/lib/*'
  * tests/benchmarks/Undo.java [--megabytes 1000] [--ballast 10000] [--mongod-image IMAGE]}. With
  * {@code --ballast}, it compares the restores beside a tenth of these megabytes and beside all of
- * them, which takes about three times as much disk. If that leaves less than the node's reserve, set {@code SETKEEPER_RESTORE_ANYWAY=true}.
+ * them, which takes about three times as much disk. If that leaves less than the node's reserve,
+ * set {@code SETKEEPER_RESTORE_ANYWAY=true}.
  */
 public final class Undo {
   private static final int WRONG = 50_000;

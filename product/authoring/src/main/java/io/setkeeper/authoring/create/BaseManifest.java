@@ -246,7 +246,9 @@ record BaseManifest(NewSet set) {
                   + resources(Scalars.text(set.members().cpu()), memory, memory);
           case "backup" -> backupComment() + backupResources();
           case SeedReport.CONTAINER ->
- temporaryMongodLimit().equals(BackupMemory.LIMIT) ? backupResources() : backupResources(memory, memory);
+              temporaryMongodLimit().equals(BackupMemory.LIMIT)
+                  ? backupResources()
+                  : backupResources(memory, memory);
           default -> resources("50m", "160Mi", "256Mi");
         };
     return PodEditor.addFields(container, entry);

@@ -18,7 +18,8 @@ import tools.jackson.databind.node.ObjectNode;
  * the member's volumes. Pure. The chart has the same rules.
  *
  * <p>mongod waits for it, so it needs no Secret or ConfigMap that mongod can start without. It ends
- * before the backup container starts, and has its resources or {@link BackupMemory mongod's memory}, so the pod reserves no more.
+ * before the backup container starts, and has its resources or {@link BackupMemory mongod's
+ * memory}, so the pod reserves no more.
  *
  * <p>The program recognizes it by {@link SidecarContract#SEED_UID}. An older program would take an
  * unknown argument for none, and never end. With these arguments it installs itself where it

@@ -80,7 +80,8 @@ class RestoreTestJobRuleTest {
 
     List<Source> largest =
         result.files().stream()
-            .map(it -> new Source(it.name(), it.text().replace("{memory: " + member, "{memory: 32Gi")))
+            .map(it ->
+                new Source(it.name(), it.text().replace("{memory: " + member, "{memory: 32Gi")))
             .toList();
     assertThat(pod(Modernizer.modernize(largest, Runs.PLAIN)).findValues("limits").toString())
         .contains("32Gi");
