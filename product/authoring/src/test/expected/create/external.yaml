@@ -735,9 +735,9 @@ spec:
         resources:
           requests:
             cpu: 50m
-            memory: 1Gi
+            memory: "8Gi"
           limits:
-            memory: 8Gi
+            memory: "8Gi"
         volumeMounts:
         - name: data
           mountPath: "/data/db"

@@ -631,10 +631,10 @@ spec:
         resources:
           requests:
             cpu: 50m
-            memory: 416Mi
+            memory: "8Gi"
             ephemeral-storage: 2Gi
           limits:
-            memory: 8Gi
+            memory: "8Gi"
         volumeMounts:
         - name: data
           mountPath: "/data/db"

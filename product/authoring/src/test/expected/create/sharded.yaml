@@ -768,7 +768,7 @@ spec:
         resources:
           requests:
             cpu: "50m"
-            memory: "416Mi"
+            memory: "4Gi"
             ephemeral-storage: "2Gi"
           limits:
             memory: "4Gi"
@@ -1720,7 +1720,7 @@ spec:
         resources:
           requests:
             cpu: "50m"
-            memory: "416Mi"
+            memory: "8Gi"
             ephemeral-storage: "2Gi"
           limits:
             memory: "8Gi"
