@@ -45,7 +45,8 @@ class PendingUploadIT {
   void thousandsOfFilesBecomeABaseBackupWithoutTheOthersInTheirDirectory(@TempDir Path directory)
       throws Exception {
     Repository repository = create(directory);
-    Path data = Files.createDirectories(directory.resolve("db[1]/db")).getParent();
+    Path data = directory.resolve("db[1]");
+    Files.createDirectories(data.resolve("db"));
     Files.writeString(data.resolve("db/history"), "use shop");
     Map<String, Long> sizes = new HashMap<>(Map.of("dropped.wt", 1L, "shortened.wt", 2L));
     Files.writeString(data.resolve("shortened.wt"), "1");

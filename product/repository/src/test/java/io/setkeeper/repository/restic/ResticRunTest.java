@@ -102,10 +102,11 @@ class ResticRunTest {
         """
         echo 'Stat(<config/>) returned error, retrying after 1s: %s' >&2
         sleep 3 && echo listed "$@"
-        """;
+        """
+            .formatted(failure);
     Map<String, String> environment =
         Map.of("PATH", System.getenv("PATH"), RepositoryVariables.HAS_FALLBACK, "" + hasFallback);
-    return new Restic(List.of("/bin/sh", "-c", script.formatted(failure)), environment, false)
+    return new Restic(List.of("/bin/sh", "-c", script), environment, false)
         .read(directory, List.of("snapshots"));
   }
 
