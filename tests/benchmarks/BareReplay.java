@@ -58,7 +58,7 @@ record BareReplay(Harness harness, String mongod, Path directory, SmallOrders da
               KEEP_DIRTY_PAGES,
               "--setParameter=startupRecoveryForRestore=true");
       double seconds = Harness.seconds(() -> await(admin, "isWritablePrimary"));
-      data.check(orders);
+      data.check(orders, true);
       return seconds;
     } finally {
       process.destroyForcibly().waitFor();

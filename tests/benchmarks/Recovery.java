@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A benchmark for recovery on a set of three members: {@code restore} beside mongorestore, its
+ * A benchmark for recovery on a set of three members: {@code restore} beside mongorestore, without and with updates, its
  * replay beside a bare mongod, {@code restore --collection}, the cost of archiving, the downtime of
  * {@code restore --in-place}, and {@code backup log} beside restic.
  *
@@ -39,7 +39,7 @@ import java.util.stream.Stream;
 public final class Recovery {
   private static final int MEMBERS = 3;
   private static final String PHASES =
-      "estimate,one-member,bare,restore,collection,archiving,log,in-place";
+      "no-updates,updates,estimate,one-member,bare,restore,collection,archiving,log,in-place";
 
   private final Harness harness;
   private final Figures figures;
@@ -47,6 +47,7 @@ public final class Recovery {
   private final BackedUpSet set;
   private final RecoveryData data;
   private double mongorestore;
+  private boolean hasUpdates;
   private Instant paused = Instant.EPOCH;
   private double replay = Double.NaN;
   private double wholeRestore = Double.NaN;
@@ -109,6 +110,10 @@ public final class Recovery {
         && figures.part("backup", () -> backUp(bucket, disks))) {
       Map<String, Harness.Deed> all =
           Map.of(
+              "no-updates",
+              () -> restore(MEMBERS),
+              "updates",
+              this::update,
               "estimate",
               this::estimate,
               "one-member",
@@ -141,17 +146,25 @@ public final class Recovery {
     figures.note("into three running members (s)", mongorestore);
   }
 
-  /** Makes the base backup, and archives the updates and the accident that follow it. */
+  /** Makes a base backup that has passed its restore test. */
   private void backUp(S3Bucket bucket, BackupDisks disks) throws Exception {
     set.restartWith(bucket.credentials());
     harness.await("the base backup", Command.LONGEST, this::hasBaseBackup);
 
-    harness.await(
-        "an idle backup process", () -> set.copying().stream().allMatch(BackupProcess::isIdle));
-    // The second base backup and its restore test would begin five minutes after the first.
+    reference.backUp();
+    set.awaitIdle();
+    figures.note("restore test (s)", Harness.seconds(reference::testRestore));
+    // The updates would call for another base backup.
     disks.pauseBaseBackups();
     renewPause();
-    figures.note("the updates (s)", Harness.seconds(data::update));
+  }
+
+  /** mongorestore makes the updates, as its own baseline. An accident follows them. */
+  private void update() throws Exception {
+    double seconds = Harness.seconds(() -> data.replayUpdates(reference));
+    figures.note("mongorestore --oplogReplay (s)", seconds);
+    mongorestore += seconds;
+    hasUpdates = true;
     target = Instant.now().plusSeconds(1).truncatedTo(ChronoUnit.SECONDS);
     harness.await(
         "the end of the target second", () -> Instant.now().isAfter(target.plusSeconds(2)));
@@ -247,39 +260,44 @@ public final class Recovery {
         log.lines().filter(it -> it.contains(text)).findFirst().orElseThrow().split(" ", 2)[0]);
   }
 
+  private static double untilCheck(String log, String step) {
+    return Duration.between(timeOf(log, step), timeOf(log, "Checking the collections")).toMillis()
+        / 1000.0;
+  }
+
   private void restore(int members) throws Exception {
-    String namespace = set.cluster().namespace() + "-restored-" + members;
+    String namespace = set.cluster().namespace() + "-restored-" + members + (hasUpdates ? "u" : "");
     KubernetesClient kubernetes = set.cluster().kubernetes();
     try {
       double seconds =
           timed(
               () -> set.pods(namespace).stream(),
               "restore",
-              "--to=" + target,
+              "--to=latest",
               "--replicas=" + members,
               "--backups=off",
               "--into",
               namespace);
       wholeRestore = seconds;
       figures.note("setkeeper restore ÷ mongorestore", seconds / mongorestore);
+      System.err.println(Instant.now() + " The command has ended");
+      double ofData = 0;
       int synced = 0;
       for (Pod pod : set.pods(namespace)) {
         String log =
             kubernetes.pods().resource(pod).inContainer("restore").usingTimestamps().getLog();
         System.err.print(log);
+        ofData = Math.max(ofData, untilCheck(log, "Fetching the base backup"));
         if (members == 1) {
-          replay =
-              Duration.between(
-                          timeOf(log, "Applying the oplog"),
-                          timeOf(log, "Checking the collections"))
-                      .toMillis()
-                  / 1000.0;
+          replay = untilCheck(log, "Applying the oplog");
           figures.note("replay (s)", replay);
         }
         synced += log.contains("by initial sync") ? 1 : 0;
       }
+      figures.note("download and replay (s)", ofData);
+      figures.note("the rest (s)", seconds - ofData);
       figures.note("members with an initial sync", synced);
-      data.checkIn(reference.mountSecret(namespace));
+      data.checkIn(reference.mountSecret(namespace), hasUpdates);
     } finally {
       set.cluster().delete(namespace);
     }
@@ -323,7 +341,7 @@ public final class Recovery {
     } finally {
       client.stop();
     }
-    data.checkIn(data.secret());
+    data.checkIn(data.secret(), hasUpdates);
   }
 
   /** Runs the CLI, and notes its time and the memory of the backup processes in some pods. */

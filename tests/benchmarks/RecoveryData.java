@@ -1,7 +1,7 @@
 import com.mongodb.ConnectionString;
 import com.mongodb.MongoClientSettings;
 import com.mongodb.ReadPreference;
-import com.mongodb.WriteConcern;
+import com.mongodb.client.MongoDatabase;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoCollection;
@@ -28,6 +28,7 @@ record RecoveryData(Path secret, SmallOrders orders) {
   static final String COUPONS = "coupons";
   private static final int COUPON_COUNT = 1000;
   static final String ORDERS = "orders";
+  private static final DocumentCodec CODEC = new DocumentCodec();
 
   /** Loads the orders, and then builds their indexes, as mongorestore does for a dump. */
   void load() throws Exception {
@@ -40,10 +41,32 @@ record RecoveryData(Path secret, SmallOrders orders) {
     }
   }
 
-  void update() throws Exception {
-    try (MongoClient client = connect(secret)) {
-      orders.update(collection(client, ORDERS).withWriteConcern(WriteConcern.W3));
+  /**
+   * Makes the updates from an oplog, and waits until all members have them. mongorestore sends each
+   * entry alone and with the default write concern, so that is lowered meanwhile.
+   */
+  void replayUpdates(ReferenceSet set) throws Exception {
+    Path dump = Files.createTempDirectory(secret, "dump");
+    try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(dump.resolve("oplog.bson")))) {
+      for (Document entry : orders.oplog(ReferenceSet.NAME + "." + ORDERS)) {
+        write(entry, out);
+      }
     }
+    String uri = uri(secret).replaceFirst("//[^@]*@", "//" + set.adminLogin() + "@");
+    uri = uri.replaceFirst("/\\w*\\?", "/?").replaceFirst("authSource=\\w+", "authSource=admin");
+    try (MongoClient client =
+        MongoClients.create(settings(secret).applyConnectionString(new ConnectionString(uri)).build())) {
+      String concern = "{setDefaultRWConcern: 1, defaultWriteConcern: {w: %s}}";
+      MongoDatabase admin = client.getDatabase("admin");
+      admin.runCommand(Document.parse(concern.formatted(1)));
+      Command.run("mongorestore", "--uri=" + uri, "--oplogReplay", "--dir=" + dump);
+      admin.runCommand(Document.parse(concern.formatted("'majority'")).append("writeConcern", new Document("w", 3)));
+    }
+  }
+
+  private static void write(Document document, OutputStream out) throws IOException {
+    ByteBuf bytes = new RawBsonDocument(document, CODEC).getByteBuffer();
+    out.write(bytes.array(), 0, bytes.remaining());
   }
 
   /** Loads a quarter as much into another collection. */
@@ -66,10 +89,10 @@ record RecoveryData(Path secret, SmallOrders orders) {
   }
 
   /** Checks that a restored set has all orders, on the primary and on a secondary. */
-  void checkIn(Path connection) throws Exception {
+  void checkIn(Path connection, boolean hasUpdates) throws Exception {
     try (MongoClient client = connect(connection)) {
       for (var member : List.of(ReadPreference.primary(), ReadPreference.secondaryPreferred())) {
-        orders.check(collection(client, ORDERS).withReadPreference(member));
+        orders.check(collection(client, ORDERS).withReadPreference(member), hasUpdates);
       }
     }
   }
@@ -87,12 +110,11 @@ record RecoveryData(Path secret, SmallOrders orders) {
             .redirectError(secret.resolve("mongorestore.log").toFile())
             .start();
 
-    DocumentCodec codec = new DocumentCodec();
+    
     try (OutputStream out = new BufferedOutputStream(process.getOutputStream(), 1 << 16)) {
       for (var batches = documents.batches().iterator(); batches.hasNext(); ) {
         for (Document order : batches.next()) {
-          ByteBuf bytes = new RawBsonDocument(order, codec).getByteBuffer();
-          out.write(bytes.array(), 0, bytes.remaining());
+          write(order, out);
         }
       }
     } catch (IOException exited) {

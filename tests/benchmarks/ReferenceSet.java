@@ -24,6 +24,13 @@ import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import java.net.URLEncoder;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 
 /** The replica set from {@code create --backup}, unchanged except for images and scheduling. */
 record ReferenceSet(Harness harness, ClusterSet cluster, Path directory) {
@@ -161,6 +168,59 @@ record ReferenceSet(Harness harness, ClusterSet cluster, Path directory) {
             .credential(MongoCredential.createCredential("__system", "local", key.toCharArray()))
             .applyToSslSettings(ssl -> ssl.enabled(true).context(tls))
             .build());
+  }
+
+  /** The sidecars' user and password, for a connection string. */
+  String adminLogin() {
+    return secret("auth", "username") + ":" + URLEncoder.encode(secret("auth", "password"), StandardCharsets.UTF_8);
+  }
+
+  /** Takes a base backup. Unlike {@code backup now}, this does not wait for a restore test. */
+  void backUp() throws Exception {
+    Instant since = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+    cluster
+        .statefulSet()
+        .edit(it ->
+            it.edit()
+                .editMetadata()
+                .addToAnnotations("backup.setkeeper.io/copy-after", since.plusSeconds(1).toString())
+                .endMetadata()
+                .build());
+    Pattern saved = Pattern.compile("(?s)Starting a base backup.*" + BackupLog.SAVED);
+    harness.await(
+        "the base backup", Command.LONGEST, () -> backupLogs(since).anyMatch(saved.asPredicate()));
+  }
+
+  Stream<String> backupLogs(Instant since) {
+    return pods().stream()
+        .filter(it -> it.getMetadata().getName().matches(NAME + "-\\d+"))
+        .map(it ->
+            cluster
+                .kubernetes()
+                .pods()
+                .resource(it)
+                .inContainer("backup")
+                .sinceTime(since.truncatedTo(ChronoUnit.SECONDS).toString())
+                .getLog());
+  }
+
+  /** Runs the CronJob of the restore test until the newest base backup has passed. */
+  void testRestore() throws Exception {
+    var batch = cluster.kubernetes().batch().v1();
+    var template =
+        batch.cronjobs().inNamespace(cluster.namespace()).withName(NAME + "-restore-test").require().getSpec().getJobTemplate();
+    harness.await("the restore test", () -> {
+      Job job = new JobBuilder().withMetadata(template.getMetadata()).editMetadata().withGenerateName("test-").endMetadata().withSpec(template.getSpec()).build();
+      var running = batch.jobs().resource(batch.jobs().inNamespace(cluster.namespace()).resource(job).create());
+      harness.await("its Job", Command.LONGEST, () -> running.get().getStatus().getConditions().stream().anyMatch(it -> it.getType().matches("Complete|Failed")));
+      String log = running.inContainer("restore-test").getLog();
+      System.err.print(log);
+      if (running.get().getStatus().getSucceeded() == null || log.contains("FAILED")) {
+        throw new IllegalStateException(log);
+      }
+      // Until the archive has reached the base backup, no test is due.
+      return log.contains("Restore test passed");
+    });
   }
 
   /** Writes the file {@code ca.crt} into a directory. */

@@ -14,6 +14,10 @@ import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bson.Document;
+import java.util.Map;
+import java.util.HashMap;
+import java.util.ArrayList;
+import org.bson.BsonTimestamp;
 
 /** Documents of 500 bytes with three indexes on random keys, and updates scattered over them. */
 record SmallOrders(int megabytes) {
@@ -66,6 +70,25 @@ record SmallOrders(int megabytes) {
         .forEachOrdered(orders::bulkWrite);
   }
 
+  /** The same updates as entries of an oplog. */
+  List<Document> oplog(String namespace) {
+    SplittableRandom random = new SplittableRandom(2);
+    Map<Integer, Integer> paid = new HashMap<>();
+    List<Document> entries = new ArrayList<>();
+    for (int i = 1; i <= updates(); i++) {
+      int id = random.nextInt(count());
+      Document fields = new Document("due", random.nextDouble()).append("paid", paid.merge(id, 1, Integer::sum));
+      entries.add(
+          new Document("ts", new BsonTimestamp(1, i))
+              .append("v", 2)
+              .append("op", "u")
+              .append("ns", namespace)
+              .append("o", new Document("$v", 2).append("diff", new Document("u", fields)))
+              .append("o2", new Document("_id", id)));
+    }
+    return entries;
+  }
+
   /** The IDs of one document in a thousand, the same in every run. */
   List<Integer> sample() {
     return new SplittableRandom(3).ints(count() / 1000, 0, count()).boxed().toList();
@@ -92,8 +115,8 @@ record SmallOrders(int megabytes) {
     return orders.find(Filters.in("_id", sample())).into(indexes);
   }
 
-  /** Fails unless a collection has all documents and all updates. */
-  void check(MongoCollection<Document> orders) {
+  /** Fails unless a collection has all documents, and all updates or none. */
+  void check(MongoCollection<Document> orders, boolean hasUpdates) {
     Document found =
         orders
             .aggregate(
@@ -101,7 +124,7 @@ record SmallOrders(int megabytes) {
                     Aggregates.group(
                         0, Accumulators.sum("orders", 1), Accumulators.sum("paid", "$paid"))))
             .first();
-    Document expected = new Document("_id", 0).append("orders", count()).append("paid", updates());
+    Document expected = new Document("_id", 0).append("orders", count()).append("paid", hasUpdates ? updates() : 0);
     if (!expected.equals(found)) {
       throw new IllegalStateException(found + " instead of " + expected);
     }

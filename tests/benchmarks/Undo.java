@@ -9,7 +9,6 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -221,39 +220,9 @@ public final class Undo {
     return new Document("image", Arrays.copyOf(bytes, 100_000));
   }
 
-  /** Unlike {@code backup now}, the annotation does not wait for a restore test. */
   private void backUp() throws Exception {
-    Instant asked = Instant.now().plusSeconds(1);
-    reference
-        .cluster()
-        .statefulSet()
-        .edit(it ->
-            it.edit()
-                .editMetadata()
-                .addToAnnotations(
-                    "backup.setkeeper.io/copy-after",
-                    asked.truncatedTo(ChronoUnit.SECONDS).toString())
-                .endMetadata()
-                .build());
-    reference
-        .harness()
-        .await("the base backup", Command.LONGEST, () -> hasBaseBackupAfter(asked.minusSeconds(1)));
+    reference.backUp();
     set.awaitIdle();
-  }
-
-  private boolean hasBaseBackupAfter(Instant time) {
-    return reference.pods().stream()
-        .filter(it -> it.getMetadata().getName().matches("mongo-\\d"))
-        .map(it ->
-            reference
-                .cluster()
-                .kubernetes()
-                .pods()
-                .resource(it)
-                .inContainer("backup")
-                .sinceTime(time.truncatedTo(ChronoUnit.SECONDS).toString())
-                .getLog())
-        .anyMatch(Pattern.compile("(?s)Starting a base backup.*" + BackupLog.SAVED).asPredicate());
   }
 
   private void setkeeper(String... arguments) throws Exception {

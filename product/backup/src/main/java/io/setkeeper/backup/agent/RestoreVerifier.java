@@ -125,14 +125,12 @@ record RestoreVerifier(
           watched(
               new Restoration(program, files, ReplayMode.CONSERVATIVE),
               copy.at(),
-              (after, _) -> after,
-              false,
-              () -> {});
+              (after, _) -> after, () -> {});
     } catch (BackupFailure | MongoException e) {
       Interruption.check();
       throw new UnusableBackupException(e);
     } catch (AbortedException e) {
-      // That is no fault of the base backup, so it stays.
+      // The base backup may still be of use, so it stays.
       conclude(copy, begun, failed(e));
       return;
     } finally {
@@ -250,9 +248,7 @@ record RestoreVerifier(
         watched(
             new Restoration(program, files, mode),
             at,
-            counted,
-            true,
-            () -> peak.accumulate(DiskSpace.used(files)));
+            counted, () -> peak.accumulate(DiskSpace.used(files)));
     // The other recovery may have been slow for reasons of its own.
     Duration replay =
         done.recovery().minusMillis(Math.min(starts.toMillis(), done.recovery().toMillis() / 2));
@@ -315,18 +311,17 @@ record RestoreVerifier(
   }
 
   /**
-   * Recovers files, and reads their data.
+   * Recovers files, validates them, and reads their data.
    *
-   * @param validates whether the collections are also checked, as a restore does it
    * @param measure runs each second
    */
   private static Recovered watched(
-      Restoration restoration, OpTime at, LaterEntries later, boolean validates, Runnable measure)
+      Restoration restoration, OpTime at, LaterEntries later, Runnable measure)
       throws InterruptedException {
     List<Recovered> result = new ArrayList<>();
     SpaceWatch.of("the restore test", restoration.files())
         .during(
-            () -> result.add(recover(restoration, at, later, validates)),
+            () -> result.add(recover(restoration, at, later)),
             () -> {
               measure.run();
               restoration.supervision().repeatSometimes();
@@ -335,8 +330,7 @@ record RestoreVerifier(
   }
 
   private static Recovered recover(
-      Restoration restoration, OpTime at, LaterEntries later, boolean validates)
-      throws InterruptedException {
+      Restoration restoration, OpTime at, LaterEntries later) throws InterruptedException {
     Instant begun = Instant.now();
     try (CloneMongod mongod = restoration.recover(at, later)) {
       Duration recovery = Duration.between(begun, Instant.now());
@@ -346,9 +340,7 @@ record RestoreVerifier(
               "an index build did not finish within %d hours".formatted(INDEXED.toHours()));
         }
         Instant indexed = Instant.now();
-        if (validates) {
-          restoration.validate(mongod);
-        }
+        validate(restoration, mongod);
         Duration validation = Duration.between(indexed, Instant.now());
         Fingerprint data = Fingerprint.of(mongod.client(), restoration.supervision());
         return new Recovered(data, recovery, validation);
@@ -356,6 +348,15 @@ record RestoreVerifier(
         mongod.checkProgress();
         throw e;
       }
+    }
+  }
+
+  /** A base backup with a damaged index still has the documents, so it must not be deleted. */
+  private static void validate(Restoration restoration, CloneMongod mongod) {
+    try {
+      restoration.validate(mongod);
+    } catch (BackupFailure e) {
+      throw new AbortedException(e);
     }
   }
 

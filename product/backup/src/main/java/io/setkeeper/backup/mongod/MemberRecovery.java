@@ -56,12 +56,14 @@ import org.bson.BsonDocument;
  * @param cluster empty unless the set is restored with its sharded cluster. {@link ShardedData} is
  *     then refused before the replay, and again after it, because the oplog can add a set to a
  *     cluster.
+ * @param validates whether all collections and indexes are validated
  */
 public record MemberRecovery(
     Restoration restoration,
     RestoredSet set,
     Optional<ClusterRewrite> cluster,
-    RestoredCredentials credentials) {
+    RestoredCredentials credentials,
+    boolean validates) {
   /**
    * Recovers the files of the first member, and returns the last restored entry.
    *
@@ -260,7 +262,11 @@ public record MemberRecovery(
 
   private void validate(CloneMongod mongod) {
     tell("Checking the collections");
-    restoration.validate(mongod);
+    if (validates) {
+      restoration.validate(mongod);
+    } else {
+      restoration.correctCounts(mongod);
+    }
   }
 
   private void tell(String line) {

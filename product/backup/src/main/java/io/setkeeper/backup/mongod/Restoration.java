@@ -24,6 +24,7 @@ import org.bson.BsonBoolean;
 import org.bson.BsonDocument;
 import org.bson.BsonString;
 import org.bson.RawBsonDocument;
+import io.setkeeper.mongodb.connection.Replies;
 
 /**
  * The recovery of a base backup's files to a later time. mongod does it itself: the archived
@@ -225,12 +226,33 @@ public record Restoration(
     validate(mongod, it -> scope.includes(it.database(), it.name()));
   }
 
+  /**
+   * Reads every document in the scope, which verifies its checksum. It validates only the
+   * collections whose statistics the replay has left outdated, because nothing else corrects them.
+   */
+  void correctCounts(CloneMongod mongod) {
+    validate(mongod, it -> scope.includes(it.database(), it.name()) && isMiscounted(mongod, it));
+  }
+
+  /** mongod does not read a collection that it counts as empty. A size may be off by 1%. */
+  private static boolean isMiscounted(CloneMongod mongod, Collections.Collection collection) {
+    BsonDocument ask = new BsonDocument("dataSize", new BsonString(collection.toString()));
+    BsonDocument real = mongod.run(collection.database(), ask);
+    BsonDocument stored =
+        mongod.run(collection.database(), ask.append("estimate", BsonBoolean.TRUE));
+    long count = Replies.integer(stored, "numObjects", 0);
+    long size = Replies.integer(real, "size", 0);
+    return count == 0
+        || count != Replies.integer(real, "numObjects", 0)
+        || Math.abs(Replies.integer(stored, "size", 0) - size) > size / 100;
+  }
+
   void validate(CloneMongod mongod, Predicate<Collections.Collection> isWanted) {
     for (Collections.Collection each : Collections.stored(mongod.client())) {
+      supervision.tellSometimes(() -> "Checking " + each);
       if (!isWanted.test(each)) {
         continue;
       }
-      supervision.tellSometimes(() -> "Checking " + each);
       BsonDocument validate = new BsonDocument("validate", new BsonString(each.name()));
       if (!mongod
           .run(each.database(), validate)

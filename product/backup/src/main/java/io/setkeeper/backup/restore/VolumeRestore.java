@@ -121,7 +121,7 @@ record VolumeRestore(
       watched(() -> {
         Omission omission = new PartialFetch(settings, fetched, own, scope, work, out).run();
         tellReplay(text);
-        replay(fetched, credentials, firstMode, scope, Optional.of(omission));
+        replay(fetched, own, credentials, firstMode, scope, Optional.of(omission));
       });
       return true;
     } catch (BackupFailure | MongoException | AbortedException e) {
@@ -143,7 +143,7 @@ record VolumeRestore(
     RestoredCredentials credentials = credentials(source, plans.getFirst().copy().set());
     RecoveryPlan plan = fetched.plan();
     try {
-      apply(fetched, credentials, text);
+      apply(fetched, own, credentials, text);
     } catch (BackupFailure e) {
       // A base backup that mongod can't open is deleted by its restore test. A set can end before
       // that.
@@ -156,8 +156,7 @@ record VolumeRestore(
       try {
         apply(
             fetch(repository, plans.subList(plans.indexOf(plan) + 1, plans.size()), text),
-            credentials,
-            text);
+ own, credentials, text);
       } catch (BackupFailure older) {
         e.addSuppressed(older);
         throw isSharded(older) ? older : e;
@@ -191,11 +190,11 @@ record VolumeRestore(
    * Recovers the fetched base backup to the target, as a member of a new set. If mongod fails, a
    * second attempt uses none of the means that make a replay faster.
    */
-  private void apply(FetchedBackup fetched, RestoredCredentials credentials, ReportText text)
+  private void apply(FetchedBackup fetched, Backups own, RestoredCredentials credentials, ReportText text)
       throws IOException, InterruptedException {
     tellReplay(text);
     try {
-      watched(() -> replay(fetched, credentials, firstMode, scope, Optional.empty()));
+      watched(() -> replay(fetched, own, credentials, firstMode, scope, Optional.empty()));
     } catch (BackupFailure e) {
       if (!(e.getCause() instanceof ReplayFailure) || !mayAnotherAttemptHelp(e)) {
         throw e;
@@ -205,7 +204,7 @@ record VolumeRestore(
       watched(() -> fetched.fetchCopy(settings.data()));
       watched(() ->
           replay(
-              fetched, credentials, ReplayMode.CONSERVATIVE, RestoreScope.ALL, Optional.empty()));
+              fetched, own, credentials, ReplayMode.CONSERVATIVE, RestoreScope.ALL, Optional.empty()));
     }
   }
 
@@ -224,6 +223,7 @@ record VolumeRestore(
 
   private void replay(
       FetchedBackup fetched,
+      Backups own,
       RestoredCredentials credentials,
       ReplayMode mode,
       RestoreScope replayed,
@@ -243,7 +243,10 @@ record VolumeRestore(
         ClusterAddresses.in(settings.environment())
             .map(to -> new ClusterRewrite(to, settings.isReadOnly(), out));
     RestoredSet set = members.set(fetched.plan().copy(), fetched.copyBytes());
-    MemberRecovery recovery = new MemberRecovery(restoration, set, cluster, credentials);
+    // Members can fall back to different base backups, so none can rely on another's validation.
+    // In place, no write waits for it.
+    boolean validates = !own.hasPassed(fetched.plan().copy()) || members.isStaging();
+    MemberRecovery recovery = new MemberRecovery(restoration, set, cluster, credentials, validates);
     Instant begun = Instant.now();
     OpTime last =
         members.isFirst() ? recovery.first(copied, fetched) : recovery.further(copied, fetched);

@@ -50,7 +50,7 @@ record SeedPlan(RecoveryPlan recovery, boolean isTested, Duration estimate) {
     if (!own.restoreTests().isEmpty() && !own.restoreTests().getLast().foundSound()) {
       throw new InitialSyncNeeded("the last restore test has failed");
     }
-    boolean isTested = own.testedThrough(set) >= base.at().seconds();
+    boolean isTested = own.hasPassed(base);
     RecoveryPlan plan = toEnd(own, base);
     Duration work =
         all.rates()

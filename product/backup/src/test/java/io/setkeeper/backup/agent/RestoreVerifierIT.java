@@ -47,6 +47,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import io.setkeeper.mongodb.backup.RestoreTestResult;
+import io.setkeeper.repository.history.Verification;
+import io.setkeeper.repository.history.RestoreRates;
+import io.setkeeper.backup.mongod.CloneMongod;
+import io.setkeeper.backup.mongod.Supervision;
+import java.time.Instant;
 
 /** Base backups with a short oplog, and their restore test. */
 @Needs({Need.MONGOD, Need.RESTIC})
@@ -221,6 +227,40 @@ class RestoreVerifierIT {
       test.run(repository.list(), forged);
       assertThat(repository.list().lastRestoreTest().orElseThrow().fault()).isNotEmpty();
       assertThat(repository.list().copies()).contains(forged);
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void aDamagedIndexFailsTheTestAndOnlyAPassedBackupIsRestoredWithoutValidation() throws Exception {
+    Path files = directory.resolve("copy");
+    try (BackedUpMongod set = new BackedUpMongod(directory)) {
+      MongoDatabase admin = set.client().getDatabase("admin");
+      MongoDatabase shop = set.client().getDatabase("shop");
+      run(shop, "{createIndexes: 'items', indexes: [{key: {name: 1}, name: 'name'}]}");
+      var _ = set.insert("shop", "orders", "{_id: 'copied'}");
+      run(admin, "{configureFailPoint: 'skipIndexNewRecords', mode: 'alwaysOn'}");
+      var _ = set.insert("shop", "items", "{name: 'tea'}");
+      run(admin, "{configureFailPoint: 'skipIndexNewRecords', mode: 'off'}");
+      BaseBackup copy = saveShort(set, files);
+      OpTime last = set.insert("shop", "orders", "{_id: 'replayed'}");
+      set.archive(copy.at(), last);
+
+      assertThat(verify(set, copy, files)).isEqualTo("shop.items is damaged");
+      assertThatThrownBy(() -> set.restore(last, directory.resolve("refused")))
+          .hasMessageContaining("shop.items is damaged");
+
+      // That this restore succeeds shows that it relies on the result.
+      RestoreTestResult passed = new RestoreTestResult(Instant.now(), Duration.ZERO, "");
+      var _ =
+          set.repository()
+              .save(new Verification("", copy.set(), passed, RestoreRates.UNMEASURED, copy.at().seconds()));
+      Path volume = directory.resolve("volume");
+      set.restore(last, volume);
+      try (CloneMongod alone = CloneMongod.alone(Need.MONGOD.program(), volume, Supervision.logging())) {
+        assertThat(alone.client().getDatabase("shop").getCollection("orders").estimatedDocumentCount())
+            .isEqualTo(2);
+      }
     }
   }
 

@@ -315,6 +315,13 @@ public record Backups(
         .findFirst();
   }
 
+  /** Whether a restore test has validated a base backup, and found it sound. */
+  public boolean hasPassed(BaseBackup copy) {
+    return restoreTests.stream()
+        .anyMatch(it ->
+            it.set().equals(copy.set()) && it.tested() == copy.at().seconds() && it.foundSound());
+  }
+
   /** The second of the newest base backup of a set that a restore test has a result for, or 0. */
   public long testedThrough(String set) {
     return only(set).restoreTests.stream().mapToLong(Verification::tested).max().orElse(0);
