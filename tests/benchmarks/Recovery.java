@@ -24,9 +24,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A benchmark for recovery on a set of three members: {@code restore} beside mongorestore, without and with updates, its
- * replay beside a bare mongod, {@code restore --collection}, the cost of archiving, the downtime of
- * {@code restore --in-place}, and {@code backup log} beside restic.
+ * A benchmark for recovery on a set of three members: {@code restore} beside mongorestore, without
+ * and with updates, its replay beside a bare mongod, {@code restore --collection}, the cost of
+ * archiving, the downtime of {@code restore --in-place}, and {@code backup log} beside restic.
  *
  * <p>Run it like {@link Backups}, with mongod, mongorestore, restic and weed on the PATH: {@code
  * e2e/cluster enter java -cp 'cli/target/dist/lib/*' tests/benchmarks/Recovery.java [--megabytes

@@ -1,10 +1,10 @@
 import com.mongodb.ConnectionString;
 import com.mongodb.MongoClientSettings;
 import com.mongodb.ReadPreference;
-import com.mongodb.client.MongoDatabase;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoCollection;
+import com.mongodb.client.MongoDatabase;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -47,7 +47,8 @@ record RecoveryData(Path secret, SmallOrders orders) {
    */
   void replayUpdates(ReferenceSet set) throws Exception {
     Path dump = Files.createTempDirectory(secret, "dump");
-    try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(dump.resolve("oplog.bson")))) {
+    try (OutputStream out =
+        new BufferedOutputStream(Files.newOutputStream(dump.resolve("oplog.bson")))) {
       for (Document entry : orders.oplog(ReferenceSet.NAME + "." + ORDERS)) {
         write(entry, out);
       }
@@ -55,12 +56,15 @@ record RecoveryData(Path secret, SmallOrders orders) {
     String uri = uri(secret).replaceFirst("//[^@]*@", "//" + set.adminLogin() + "@");
     uri = uri.replaceFirst("/\\w*\\?", "/?").replaceFirst("authSource=\\w+", "authSource=admin");
     try (MongoClient client =
-        MongoClients.create(settings(secret).applyConnectionString(new ConnectionString(uri)).build())) {
+        MongoClients.create(
+            settings(secret).applyConnectionString(new ConnectionString(uri)).build())) {
       String concern = "{setDefaultRWConcern: 1, defaultWriteConcern: {w: %s}}";
       MongoDatabase admin = client.getDatabase("admin");
       admin.runCommand(Document.parse(concern.formatted(1)));
       Command.run("mongorestore", "--uri=" + uri, "--oplogReplay", "--dir=" + dump);
-      admin.runCommand(Document.parse(concern.formatted("'majority'")).append("writeConcern", new Document("w", 3)));
+      admin.runCommand(
+          Document.parse(concern.formatted("'majority'"))
+              .append("writeConcern", new Document("w", 3)));
     }
   }
 
@@ -110,7 +114,6 @@ record RecoveryData(Path secret, SmallOrders orders) {
             .redirectError(secret.resolve("mongorestore.log").toFile())
             .start();
 
-    
     try (OutputStream out = new BufferedOutputStream(process.getOutputStream(), 1 << 16)) {
       for (var batches = documents.batches().iterator(); batches.hasNext(); ) {
         for (Document order : batches.next()) {

@@ -9,28 +9,28 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.setkeeper.core.state.MemberKeys;
 import java.io.InputStream;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import java.net.URLEncoder;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import io.fabric8.kubernetes.api.model.batch.v1.Job;
-import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 
 /** The replica set from {@code create --backup}, unchanged except for images and scheduling. */
 record ReferenceSet(Harness harness, ClusterSet cluster, Path directory) {
@@ -172,7 +172,9 @@ record ReferenceSet(Harness harness, ClusterSet cluster, Path directory) {
 
   /** The sidecars' user and password, for a connection string. */
   String adminLogin() {
-    return secret("auth", "username") + ":" + URLEncoder.encode(secret("auth", "password"), StandardCharsets.UTF_8);
+    return secret("auth", "username")
+        + ":"
+        + URLEncoder.encode(secret("auth", "password"), StandardCharsets.UTF_8);
   }
 
   /** Takes a base backup. Unlike {@code backup now}, this does not wait for a restore test. */
@@ -208,19 +210,42 @@ record ReferenceSet(Harness harness, ClusterSet cluster, Path directory) {
   void testRestore() throws Exception {
     var batch = cluster.kubernetes().batch().v1();
     var template =
-        batch.cronjobs().inNamespace(cluster.namespace()).withName(NAME + "-restore-test").require().getSpec().getJobTemplate();
-    harness.await("the restore test", () -> {
-      Job job = new JobBuilder().withMetadata(template.getMetadata()).editMetadata().withGenerateName("test-").endMetadata().withSpec(template.getSpec()).build();
-      var running = batch.jobs().resource(batch.jobs().inNamespace(cluster.namespace()).resource(job).create());
-      harness.await("its Job", Command.LONGEST, () -> running.get().getStatus().getConditions().stream().anyMatch(it -> it.getType().matches("Complete|Failed")));
-      String log = running.inContainer("restore-test").getLog();
-      System.err.print(log);
-      if (running.get().getStatus().getSucceeded() == null || log.contains("FAILED")) {
-        throw new IllegalStateException(log);
-      }
-      // Until the archive has reached the base backup, no test is due.
-      return log.contains("Restore test passed");
-    });
+        batch
+            .cronjobs()
+            .inNamespace(cluster.namespace())
+            .withName(NAME + "-restore-test")
+            .require()
+            .getSpec()
+            .getJobTemplate();
+    harness.await(
+        "the restore test",
+        () -> {
+          Job job =
+              new JobBuilder()
+                  .withMetadata(template.getMetadata())
+                  .editMetadata()
+                  .withGenerateName("test-")
+                  .endMetadata()
+                  .withSpec(template.getSpec())
+                  .build();
+          var running =
+              batch
+                  .jobs()
+                  .resource(batch.jobs().inNamespace(cluster.namespace()).resource(job).create());
+          harness.await(
+              "its Job",
+              Command.LONGEST,
+              () ->
+                  running.get().getStatus().getConditions().stream()
+                      .anyMatch(it -> it.getType().matches("Complete|Failed")));
+          String log = running.inContainer("restore-test").getLog();
+          System.err.print(log);
+          if (running.get().getStatus().getSucceeded() == null || log.contains("FAILED")) {
+            throw new IllegalStateException(log);
+          }
+          // Until the archive has reached the base backup, no test is due.
+          return log.contains("Restore test passed");
+        });
   }
 
   /** Writes the file {@code ca.crt} into a directory. */

@@ -5,19 +5,19 @@ import com.mongodb.client.model.Filters;
 import com.mongodb.client.model.IndexModel;
 import com.mongodb.client.model.UpdateOneModel;
 import com.mongodb.client.model.Updates;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.bson.Document;
-import java.util.Map;
-import java.util.HashMap;
-import java.util.ArrayList;
 import org.bson.BsonTimestamp;
+import org.bson.Document;
 
 /** Documents of 500 bytes with three indexes on random keys, and updates scattered over them. */
 record SmallOrders(int megabytes) {
@@ -77,7 +77,8 @@ record SmallOrders(int megabytes) {
     List<Document> entries = new ArrayList<>();
     for (int i = 1; i <= updates(); i++) {
       int id = random.nextInt(count());
-      Document fields = new Document("due", random.nextDouble()).append("paid", paid.merge(id, 1, Integer::sum));
+      Document fields =
+          new Document("due", random.nextDouble()).append("paid", paid.merge(id, 1, Integer::sum));
       entries.add(
           new Document("ts", new BsonTimestamp(1, i))
               .append("v", 2)
@@ -124,7 +125,8 @@ record SmallOrders(int megabytes) {
                     Aggregates.group(
                         0, Accumulators.sum("orders", 1), Accumulators.sum("paid", "$paid"))))
             .first();
-    Document expected = new Document("_id", 0).append("orders", count()).append("paid", hasUpdates ? updates() : 0);
+    Document expected =
+        new Document("_id", 0).append("orders", count()).append("paid", hasUpdates ? updates() : 0);
     if (!expected.equals(found)) {
       throw new IllegalStateException(found + " instead of " + expected);
     }

@@ -125,7 +125,8 @@ record RestoreVerifier(
           watched(
               new Restoration(program, files, ReplayMode.CONSERVATIVE),
               copy.at(),
-              (after, _) -> after, () -> {});
+              (after, _) -> after,
+              () -> {});
     } catch (BackupFailure | MongoException e) {
       Interruption.check();
       throw new UnusableBackupException(e);
@@ -248,7 +249,8 @@ record RestoreVerifier(
         watched(
             new Restoration(program, files, mode),
             at,
-            counted, () -> peak.accumulate(DiskSpace.used(files)));
+            counted,
+            () -> peak.accumulate(DiskSpace.used(files)));
     // The other recovery may have been slow for reasons of its own.
     Duration replay =
         done.recovery().minusMillis(Math.min(starts.toMillis(), done.recovery().toMillis() / 2));
@@ -329,8 +331,8 @@ record RestoreVerifier(
     return result.getFirst();
   }
 
-  private static Recovered recover(
-      Restoration restoration, OpTime at, LaterEntries later) throws InterruptedException {
+  private static Recovered recover(Restoration restoration, OpTime at, LaterEntries later)
+      throws InterruptedException {
     Instant begun = Instant.now();
     try (CloneMongod mongod = restoration.recover(at, later)) {
       Duration recovery = Duration.between(begun, Instant.now());

@@ -10,6 +10,7 @@ import io.setkeeper.core.backup.FileOptions;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.mongodb.BackupLock;
+import io.setkeeper.mongodb.connection.Replies;
 import io.setkeeper.mongodb.vitals.RollbackProbe;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.FailureReason;
@@ -24,7 +25,6 @@ import org.bson.BsonBoolean;
 import org.bson.BsonDocument;
 import org.bson.BsonString;
 import org.bson.RawBsonDocument;
-import io.setkeeper.mongodb.connection.Replies;
 
 /**
  * The recovery of a base backup's files to a later time. mongod does it itself: the archived

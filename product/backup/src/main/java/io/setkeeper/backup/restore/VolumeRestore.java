@@ -156,7 +156,9 @@ record VolumeRestore(
       try {
         apply(
             fetch(repository, plans.subList(plans.indexOf(plan) + 1, plans.size()), text),
- own, credentials, text);
+            own,
+            credentials,
+            text);
       } catch (BackupFailure older) {
         e.addSuppressed(older);
         throw isSharded(older) ? older : e;
@@ -190,7 +192,8 @@ record VolumeRestore(
    * Recovers the fetched base backup to the target, as a member of a new set. If mongod fails, a
    * second attempt uses none of the means that make a replay faster.
    */
-  private void apply(FetchedBackup fetched, Backups own, RestoredCredentials credentials, ReportText text)
+  private void apply(
+      FetchedBackup fetched, Backups own, RestoredCredentials credentials, ReportText text)
       throws IOException, InterruptedException {
     tellReplay(text);
     try {
@@ -204,7 +207,12 @@ record VolumeRestore(
       watched(() -> fetched.fetchCopy(settings.data()));
       watched(() ->
           replay(
-              fetched, own, credentials, ReplayMode.CONSERVATIVE, RestoreScope.ALL, Optional.empty()));
+              fetched,
+              own,
+              credentials,
+              ReplayMode.CONSERVATIVE,
+              RestoreScope.ALL,
+              Optional.empty()));
     }
   }
 

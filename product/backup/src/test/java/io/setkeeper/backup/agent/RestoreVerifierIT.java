@@ -11,16 +11,21 @@ import com.mongodb.client.MongoDatabase;
 import com.mongodb.client.model.Filters;
 import io.setkeeper.backup.disk.DiskSpace;
 import io.setkeeper.backup.mongod.BackedUpMongod;
+import io.setkeeper.backup.mongod.CloneMongod;
+import io.setkeeper.backup.mongod.Supervision;
 import io.setkeeper.backup.mongod.Versions;
 import io.setkeeper.backup.oplog.SegmentParts;
 import io.setkeeper.backup.restore.FetchedBackup;
 import io.setkeeper.backup.restore.RestoreSpace;
 import io.setkeeper.core.state.OpTime;
+import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.repository.history.Backups;
 import io.setkeeper.repository.history.BaseBackup;
 import io.setkeeper.repository.history.Limit;
 import io.setkeeper.repository.history.RecoveryPlan;
+import io.setkeeper.repository.history.RestoreRates;
+import io.setkeeper.repository.history.Verification;
 import io.setkeeper.repository.restic.Contents;
 import io.setkeeper.repository.restic.Repository;
 import io.setkeeper.testkit.ArchiveDamage;
@@ -29,6 +34,7 @@ import io.setkeeper.testkit.Needs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -47,12 +53,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import io.setkeeper.mongodb.backup.RestoreTestResult;
-import io.setkeeper.repository.history.Verification;
-import io.setkeeper.repository.history.RestoreRates;
-import io.setkeeper.backup.mongod.CloneMongod;
-import io.setkeeper.backup.mongod.Supervision;
-import java.time.Instant;
 
 /** Base backups with a short oplog, and their restore test. */
 @Needs({Need.MONGOD, Need.RESTIC})
@@ -254,11 +254,15 @@ class RestoreVerifierIT {
       RestoreTestResult passed = new RestoreTestResult(Instant.now(), Duration.ZERO, "");
       var _ =
           set.repository()
-              .save(new Verification("", copy.set(), passed, RestoreRates.UNMEASURED, copy.at().seconds()));
+              .save(
+                  new Verification(
+                      "", copy.set(), passed, RestoreRates.UNMEASURED, copy.at().seconds()));
       Path volume = directory.resolve("volume");
       set.restore(last, volume);
-      try (CloneMongod alone = CloneMongod.alone(Need.MONGOD.program(), volume, Supervision.logging())) {
-        assertThat(alone.client().getDatabase("shop").getCollection("orders").estimatedDocumentCount())
+      try (CloneMongod alone =
+          CloneMongod.alone(Need.MONGOD.program(), volume, Supervision.logging())) {
+        assertThat(
+                alone.client().getDatabase("shop").getCollection("orders").estimatedDocumentCount())
             .isEqualTo(2);
       }
     }
