@@ -47,7 +47,8 @@ final class BareSet implements AutoCloseable {
                 mongod, "--replSet=rs0", "--nounixsocket", "--port=" + port, "--dbpath=" + data)
             .redirectOutput(directory.resolve(id + ".log").toFile())
             .start());
-    members.add(new Document("_id", id).append("host", "127.0.0.1:" + port));
+    int votes = id < 7 ? 1 : 0;
+    members.add(new Document("_id", id).append("host", "127.0.0.1:" + port).append("votes", votes).append("priority", votes));
   }
 
   private void formAndWrite() throws Exception {

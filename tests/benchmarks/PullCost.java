@@ -47,8 +47,6 @@ import tools.jackson.databind.json.JsonMapper;
  * repository keeps, and its number of weekly and monthly backups before those.
  */
 public final class PullCost {
-  private static final long HOUR = 3600;
-  private static final long DAY = 24 * HOUR;
   private static final Pattern REQUEST = Pattern.compile("(GET|HEAD|PUT|POST|DELETE) /");
 
   private final AtomicLong requests = new AtomicLong();
@@ -122,8 +120,8 @@ public final class PullCost {
     restic(isolated, "init");
     restic(isolated, copy);
     long now = Instant.now().getEpochSecond() + 600;
-    int snapshots = write(isolated, history(now, days, older, true));
-    var _ = write(source, history(now, Math.min(days, 14), 0, false));
+    int snapshots = write(isolated, SnapshotHistory.tags(now, days, older, true));
+    var _ = write(source, SnapshotHistory.tags(now, Math.min(days, 14), 0, false));
 
     String[] pull =
         Stream.concat(
@@ -165,78 +163,25 @@ public final class PullCost {
     }
   }
 
-  /** The tags of each snapshot. The source has deleted the saves that a later one replaces. */
-  private static List<String> history(long now, int days, int older, boolean isIsolated) {
-    List<String> all = new ArrayList<>();
-    for (long day = now - days * DAY; day < now; day += DAY) {
-      all.add(tags("copy=1.%d.1".formatted(day + 60), day, isIsolated));
-      all.add(tags("description=1.%d.abc".formatted(day), day, isIsolated));
-      for (long hour = day; hour < day + DAY; hour += HOUR) {
-        for (long end = hour + (isIsolated ? 600 : HOUR); end <= hour + HOUR; end += 600) {
-          String work = ",work=1000" + ".1800".repeat(16);
-          all.add(tags("oplog=1.%d.1-1.%d.1".formatted(hour, end) + work, end - 600, isIsolated));
-        }
-      }
-    }
-    for (int month = 1; month <= older; month++) {
-      long day = now - days * DAY - month * 22 * DAY;
-      all.add(tags("copy=1.%d.1".formatted(day + 60), day, true));
-      all.add(tags("oplog=1.%d.1-1.%d.1".formatted(day, day + HOUR), day, true));
-    }
-    return all;
-  }
-
-  private static String tags(String what, long received, boolean isIsolated) {
-    return "of=shop/shop,set=6b06ee4c1e690628ad44c896,%s,bytes=1000000%s"
-        .formatted(what, isIsolated ? ",received=" + received : "");
-  }
-
-  /** Writes snapshots as restic's design document describes them, and returns their number. */
+  /** Writes snapshots, and returns their number. */
   private int write(String bucket, List<String> snapshots) throws Exception {
-    JsonNode key = JsonMapper.shared().readTree(restic(bucket, "cat", "masterkey"));
-    JsonNode real = JsonMapper.shared().readTree(restic(bucket, "snapshots", "--json")).path(0);
+    SnapshotHistory history =
+        new SnapshotHistory(restic(bucket, "cat", "masterkey"), restic(bucket, "snapshots", "--json"));
     for (String tags : snapshots) {
-      String json =
-          "{\"time\":\"%s\",\"tree\":%s,\"paths\":[\"/work\"],\"hostname\":\"shop/shop\",\"tags\":[\"%s\"]}"
-              .formatted(Instant.now(), real.path("tree"), tags.replace(",", "\",\""));
-      byte[] file = encrypt(key, json.getBytes(UTF_8));
-      String id = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(file));
+      SnapshotHistory.File file = history.file(tags);
       URI uri =
           URI.create(
               "http://127.0.0.1:%d/buckets/%s/snapshots/%s"
-                  .formatted(S3Bucket.FILER_PORT, bucket, id));
+                  .formatted(S3Bucket.FILER_PORT, bucket, file.id()));
       HttpResponse<String> answer =
           http.send(
-              HttpRequest.newBuilder(uri).PUT(HttpRequest.BodyPublishers.ofByteArray(file)).build(),
+              HttpRequest.newBuilder(uri).PUT(HttpRequest.BodyPublishers.ofByteArray(file.bytes())).build(),
               HttpResponse.BodyHandlers.ofString());
       if (answer.statusCode() >= 300) {
         throw new IOException(answer.body());
       }
     }
     return snapshots.size();
-  }
-
-  private byte[] encrypt(JsonNode key, byte[] plain) throws Exception {
-    byte[] nonce = new byte[16];
-    random.nextBytes(nonce);
-    Cipher aes = Cipher.getInstance("AES/CTR/NoPadding");
-    aes.init(
-        Cipher.ENCRYPT_MODE,
-        new SecretKeySpec(bytes(key.path("encrypt")), "AES"),
-        new IvParameterSpec(nonce));
-    byte[] text = aes.doFinal(plain);
-    byte[] macKey =
-        ByteBuffer.allocate(32).put(bytes(key.at("/mac/r"))).put(bytes(key.at("/mac/k"))).array();
-    Poly1305 mac = new Poly1305(AESEngine.newInstance());
-    mac.init(new ParametersWithIV(new KeyParameter(macKey), nonce));
-    mac.update(text, 0, text.length);
-    byte[] file = ByteBuffer.allocate(text.length + 32).put(nonce).put(text).array();
-    mac.doFinal(file, text.length + 16);
-    return file;
-  }
-
-  private static byte[] bytes(JsonNode base64) {
-    return Base64.getDecoder().decode(base64.asString());
   }
 
   /** The password of each repository is the first word of its name. */

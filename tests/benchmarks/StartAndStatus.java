@@ -6,7 +6,7 @@ import java.util.Map;
 
 /**
  * A benchmark for what a test run and a look at a set cost. Each figure stands beside its limit:
- * {@link BareSet}. {@link StatusTimes} measures {@code status} on Kubernetes.
+ * {@link BareSet}. {@link Commands} measures all other commands.
  *
  * <p>Run it from a built checkout: {@code java -cp 'cli/target/dist/lib/*'
  * tests/benchmarks/StartAndStatus.java --mongod PATH}. Further options:
