@@ -234,8 +234,10 @@ class LauncherTest {
     run("version");
     Files.createDirectories(checkout.resolve("cli/target/dist/aot"));
     Files.writeString(checkout.resolve("cli/target/dist/aot/cli.aot"), "");
+    Files.writeString(checkout.resolve("cli/target/dist/aot/help.aot"), "");
 
-    assertThat(run("version").said()).contains("-XX:AOTCache=");
+    assertThat(run("status").said()).containsPattern("-XX:AOTCache=.*/cli.aot");
+    assertThat(run("status", "--help").said()).containsPattern("-XX:AOTCache=.*/help.aot");
   }
 
   @Test

@@ -28,6 +28,8 @@ public record Dist(Path root, Optional<Path> training) {
   /** A program. Each one runs in its own JVM. */
   public enum Program {
     CLI("setkeeper-cli"),
+    /** The CLI for its help. A JVM loads its whole cache at the start, so this one is small. */
+    HELP("setkeeper-cli"),
     SERVER("setkeeper-cli"),
     KEEPER("setkeeper-keeper"),
     STANDIN("setkeeper-standin"),
@@ -37,7 +39,7 @@ public record Dist(Path root, Optional<Path> training) {
      * Those with a cache. A backup process does not start often, and sidecars share the server's
      * JVM.
      */
-    public static final List<Program> CACHED = List.of(CLI, SERVER, STANDIN);
+    public static final List<Program> CACHED = List.of(CLI, HELP, SERVER, STANDIN);
 
     private final String jar;
 
@@ -162,7 +164,7 @@ public record Dist(Path root, Optional<Path> training) {
 
   /** The argument that names the file with a program's JVM flags. */
   public String flags(Program program) {
-    return "@" + root.resolve("jvm").resolve(program.label());
+    return "@" + root.resolve("jvm").resolve((program == Program.HELP ? Program.CLI : program).label());
   }
 
   /** The {@code java} binary that runs this process. */

@@ -96,6 +96,7 @@ public final class Training {
     } finally {
       ServerProcess.find(training.state()).ifPresent(ServerProcess::stop);
     }
+    await(start(dist.trainingTo(directory).command(Dist.Program.HELP), "--help"));
     Files.createDirectories(dist.root().resolve("aot"));
     List<Process> makers = new ArrayList<>();
     for (Dist.Program program : Dist.Program.CACHED) {
