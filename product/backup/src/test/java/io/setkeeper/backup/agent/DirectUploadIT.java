@@ -189,6 +189,7 @@ class DirectUploadIT {
     step = report.progress().step();
     if (step.equals(DirectUploadMethod.UPLOADING)) {
       mostWork = Math.max(mostWork, DiskSpace.used(work()));
+      assertThat(work().resolve("metadata")).isDirectoryNotContaining("glob:**.wt");
       List<Disturbance> now = disturbances.get(locked.size());
       locked.add(present());
       now.forEach(this::disturb);
