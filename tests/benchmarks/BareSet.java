@@ -48,7 +48,11 @@ final class BareSet implements AutoCloseable {
             .redirectOutput(directory.resolve(id + ".log").toFile())
             .start());
     int votes = id < 7 ? 1 : 0;
-    members.add(new Document("_id", id).append("host", "127.0.0.1:" + port).append("votes", votes).append("priority", votes));
+    members.add(
+        new Document("_id", id)
+            .append("host", "127.0.0.1:" + port)
+            .append("votes", votes)
+            .append("priority", votes));
   }
 
   private void formAndWrite() throws Exception {

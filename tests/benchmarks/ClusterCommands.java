@@ -64,8 +64,12 @@ final class ClusterCommands implements AutoCloseable {
     try (SetCopies copies = new SetCopies(set().cluster().kubernetes(), NAMESPACE, sets - 1)) {
       copies.create();
       copies.renewReports();
-      timings.against("`kubectl get pods -A`", Timings.median(Timings.command("kubectl get pods -A", kubeconfig)).seconds());
-      timings.add("`status -A`", () -> Timings.median(Timings.command("./setkeeper status -A", kubeconfig)));
+      timings.against(
+          "`kubectl get pods -A`",
+          Timings.median(Timings.command("kubectl get pods -A", kubeconfig)).seconds());
+      timings.add(
+          "`status -A`",
+          () -> Timings.median(Timings.command("./setkeeper status -A", kubeconfig)));
       try (Pages pages = new Pages(timings, kubeconfig)) {
         pages.list();
       }
@@ -84,12 +88,14 @@ final class ClusterCommands implements AutoCloseable {
 
   /** Each collection has three indexes. Most have a few documents, and some have thousands. */
   private void load(MongoDatabase database, int count) {
-    List<IndexModel> indexes = Stream.of("a", "b", "c").map(it -> new IndexModel(new Document(it, 1))).toList();
+    List<IndexModel> indexes =
+        Stream.of("a", "b", "c").map(it -> new IndexModel(new Document(it, 1))).toList();
     for (; collections < count; collections++) {
       MongoCollection<Document> tenant = tenant(database, collections);
       tenant.createIndexes(indexes);
       int documents = collections == 0 ? 1000 : (int) Math.min(5000, 3 / random.nextDouble());
-      tenant.withWriteConcern(collections % 10 == 9 ? WriteConcern.W3 : WriteConcern.W1)
+      tenant
+          .withWriteConcern(collections % 10 == 9 ? WriteConcern.W3 : WriteConcern.W1)
           .insertMany(IntStream.range(0, documents).mapToObj(this::document).toList());
     }
   }
@@ -114,7 +120,12 @@ final class ClusterCommands implements AutoCloseable {
       Bson change = Updates.combine(Updates.inc("a", 1), Updates.inc("b", 1));
       var _ =
           writer.scheduleWithFixedDelay(
-              () -> tenant(database, next.incrementAndGet() % collections).updateOne(Filters.eq(0), change), 0, 20, TimeUnit.MILLISECONDS);
+              () ->
+                  tenant(database, next.incrementAndGet() % collections)
+                      .updateOne(Filters.eq(0), change),
+              0,
+              20,
+              TimeUnit.MILLISECONDS);
       double bare = bareLock();
       Instant begun = Instant.now();
       timings.against("Loading the data", loadSeconds);
@@ -141,7 +152,8 @@ final class ClusterCommands implements AutoCloseable {
   }
 
   private double lockSeconds(Instant since) throws Exception {
-    return set().backupLogs(since)
+    return set()
+        .backupLogs(since)
         .flatMap(it -> Pattern.compile("was locked for (\\d+) ms").matcher(it).results())
         .mapToDouble(it -> Long.parseLong(it.group(1)) / 1000.0)
         .sum();
@@ -159,9 +171,12 @@ final class ClusterCommands implements AutoCloseable {
   }
 
   private void read() throws Exception {
-    timings.against("`kubectl get pods`", Timings.median(Timings.command("kubectl get pods -n", NAMESPACE, kubeconfig)).seconds());
+    timings.against(
+        "`kubectl get pods`",
+        Timings.median(Timings.command("kubectl get pods -n", NAMESPACE, kubeconfig)).seconds());
     for (String line : List.of("--help", "version", "completion bash", "admission-policy")) {
-      timings.add("`%s`".formatted(line), () -> Timings.median(Timings.command("./setkeeper " + line)));
+      timings.add(
+          "`%s`".formatted(line), () -> Timings.median(Timings.command("./setkeeper " + line)));
     }
     for (String line :
         List.of(
@@ -196,26 +211,42 @@ final class ClusterCommands implements AutoCloseable {
   private void recover(MongoDatabase database) throws Exception {
     MongoCollection<Document> first = tenant(database, 0).withWriteConcern(WriteConcern.MAJORITY);
     String since = "--since=@" + Instant.now().getEpochSecond();
-    timings.against("The `updateMany`", Harness.seconds(() -> first.updateMany(Filters.empty(), Updates.set("text", "" + collections))));
-    timings.add("`undo` of 1,000 documents", () -> {
-      String log = Command.run(setkeeper("backup log " + since).toArray(String[]::new));
-      String event = Pattern.compile("undo (update:\\S+)").matcher(log).results().findFirst().orElseThrow().group(1);
-      return Timings.once(setkeeper("undo " + event + " --yes"));
-    });
+    timings.against(
+        "The `updateMany`",
+        Harness.seconds(
+            () -> first.updateMany(Filters.empty(), Updates.set("text", "" + collections))));
+    timings.add(
+        "`undo` of 1,000 documents",
+        () -> {
+          String log = Command.run(setkeeper("backup log " + since).toArray(String[]::new));
+          String event =
+              Pattern.compile("undo (update:\\S+)")
+                  .matcher(log)
+                  .results()
+                  .findFirst()
+                  .orElseThrow()
+                  .group(1);
+          return Timings.once(setkeeper("undo " + event + " --yes"));
+        });
 
     timings.against("Loading the data", loadSeconds);
-    String copy = "restore --collection=%s.tenant0 --as=%<s.copy%d --to=latest".formatted(DATABASE, collections);
+    String copy =
+        "restore --collection=%s.tenant0 --as=%<s.copy%d --to=latest"
+            .formatted(DATABASE, collections);
     timings.add("`restore --collection`", () -> Timings.once(setkeeper(copy)));
     String into = NAMESPACE + "-" + collections;
-    timings.add("`restore`", () -> {
-      try {
-        Timings.Use use = Timings.once(setkeeper("restore --to=latest --backups=off --into=" + into));
-        checkRestored(database, into);
-        return use;
-      } finally {
-        set().cluster().delete(into);
-      }
-    });
+    timings.add(
+        "`restore`",
+        () -> {
+          try {
+            Timings.Use use =
+                Timings.once(setkeeper("restore --to=latest --backups=off --into=" + into));
+            checkRestored(database, into);
+            return use;
+          } finally {
+            set().cluster().delete(into);
+          }
+        });
     timings.add("`replace`", () -> Timings.once(setkeeper("replace pod/mongo-1")));
   }
 
@@ -233,7 +264,8 @@ final class ClusterCommands implements AutoCloseable {
 
   private List<String> setkeeper(String line) {
     String[] parts = line.split("(?= -- )|$", 2);
-    return Timings.command("./setkeeper %s -n %s %s%s".formatted(parts[0], NAMESPACE, kubeconfig, parts[1]));
+    return Timings.command(
+        "./setkeeper %s -n %s %s%s".formatted(parts[0], NAMESPACE, kubeconfig, parts[1]));
   }
 
   private static String name(String line) {

@@ -56,6 +56,7 @@ record FileCommands(Timings timings, Path directory, Random random) {
               requests:
                 storage: 1Gi
       """;
+
   /** Each StatefulSet of the old recipe comes with some ConfigMaps of an application. */
   void manifests(int sets) throws Exception {
     Path old = Files.createDirectory(directory.resolve("old-" + sets));
@@ -104,11 +105,16 @@ record FileCommands(Timings timings, Path directory, Random random) {
     against("`helm template` of a new chart", "helm4 template", starter.toString());
     time(
         "`helm template`",
-        "helm4 template shop deploy/chart --set=secureDefaults=false,mongod.image=mongo:8.0,sharding.shards=" + shards);
+        "helm4 template shop deploy/chart --set=secureDefaults=false,mongod.image=mongo:8.0,sharding.shards="
+            + shards);
     String files = directory.resolve("cluster-" + shards).toString();
-    String create = "./setkeeper create shop --sidecar-image=setkeeper/keeper:1 --backup=s3:https://s3.example.org/shop";
-    timings.add("`create --shards`", () -> Timings.once(Timings.command(create, "--shards=" + shards, "-o", files)));
-    timings.add("`add shard`", () -> Timings.once(Timings.command("./setkeeper add shard -f", files)));
+    String create =
+        "./setkeeper create shop --sidecar-image=setkeeper/keeper:1 --backup=s3:https://s3.example.org/shop";
+    timings.add(
+        "`create --shards`",
+        () -> Timings.once(Timings.command(create, "--shards=" + shards, "-o", files)));
+    timings.add(
+        "`add shard`", () -> Timings.once(Timings.command("./setkeeper add shard -f", files)));
     time("`check`", "./setkeeper check", files);
   }
 
@@ -119,7 +125,8 @@ record FileCommands(Timings timings, Path directory, Random random) {
     String restic = variables + " restic --quiet -r " + repository;
     run(restic + " init");
     run(restic + " backup examples/mongo");
-    SnapshotHistory history = new SnapshotHistory(run(restic + " cat masterkey"), run(restic + " snapshots --json"));
+    SnapshotHistory history =
+        new SnapshotHistory(run(restic + " cat masterkey"), run(restic + " snapshots --json"));
     long end = Instant.now().getEpochSecond() - random.nextInt(3600);
     for (String tags : SnapshotHistory.tags(end, days, 0, false)) {
       SnapshotHistory.File file = history.file(tags);

@@ -4,7 +4,10 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 
-/** A running {@code setkeeper ui}. A page's time is that until its API has the first complete answer. */
+/**
+ * A running {@code setkeeper ui}. A page's time is that until its API has the first complete
+ * answer.
+ */
 final class Pages implements AutoCloseable {
   private final HttpClient http = HttpClient.newHttpClient();
   private final Timings timings;

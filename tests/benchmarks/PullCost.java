@@ -1,5 +1,4 @@
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,29 +10,16 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Base64;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import javax.crypto.Cipher;
-import javax.crypto.spec.IvParameterSpec;
-import javax.crypto.spec.SecretKeySpec;
-import org.bouncycastle.crypto.engines.AESEngine;
-import org.bouncycastle.crypto.macs.Poly1305;
-import org.bouncycastle.crypto.params.KeyParameter;
-import org.bouncycastle.crypto.params.ParametersWithIV;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A benchmark for a {@code backup pull} that finds nothing new, beside {@code restic copy}. It
@@ -166,7 +152,8 @@ public final class PullCost {
   /** Writes snapshots, and returns their number. */
   private int write(String bucket, List<String> snapshots) throws Exception {
     SnapshotHistory history =
-        new SnapshotHistory(restic(bucket, "cat", "masterkey"), restic(bucket, "snapshots", "--json"));
+        new SnapshotHistory(
+            restic(bucket, "cat", "masterkey"), restic(bucket, "snapshots", "--json"));
     for (String tags : snapshots) {
       SnapshotHistory.File file = history.file(tags);
       URI uri =
@@ -175,7 +162,9 @@ public final class PullCost {
                   .formatted(S3Bucket.FILER_PORT, bucket, file.id()));
       HttpResponse<String> answer =
           http.send(
-              HttpRequest.newBuilder(uri).PUT(HttpRequest.BodyPublishers.ofByteArray(file.bytes())).build(),
+              HttpRequest.newBuilder(uri)
+                  .PUT(HttpRequest.BodyPublishers.ofByteArray(file.bytes()))
+                  .build(),
               HttpResponse.BodyHandlers.ofString());
       if (answer.statusCode() >= 300) {
         throw new IOException(answer.body());

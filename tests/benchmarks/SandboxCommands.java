@@ -1,9 +1,9 @@
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.io.IOException;
-import java.util.stream.Stream;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The rows of {@link Commands} for a sandbox. */
 record SandboxCommands(Timings timings, String mongod, Path directory) {
@@ -36,7 +36,15 @@ record SandboxCommands(Timings timings, String mongod, Path directory) {
     timings.add("A JUnit test with `@MongoReplicaSet`", () -> junit(members));
     try (Sandbox sandbox = new Sandbox("commands")) {
       String state = up(sandbox, "--replicas=" + members);
-      time(state, "status", "explain", "history", "advise", "uri", "kubeconfig", "logs mongo-0 -c mongo");
+      time(
+          state,
+          "status",
+          "explain",
+          "history",
+          "advise",
+          "uri",
+          "kubeconfig",
+          "logs mongo-0 -c mongo");
       try (Pages pages = new Pages(timings, state)) {
         pages.list();
         pages.detail("set", "default", "mongo");
@@ -89,9 +97,15 @@ record SandboxCommands(Timings timings, String mongod, Path directory) {
 
   /** Those that {@code mvn verify} has downloaded. */
   private static String junitJars() throws IOException {
-    String version = Files.readString(Path.of("pom.xml")).replaceFirst("(?s).*<version.junit>(.*?)<.*", "$1");
+    String version =
+        Files.readString(Path.of("pom.xml")).replaceFirst("(?s).*<version.junit>(.*?)<.*", "$1");
     String repository = System.getProperty("user.home") + "/.m2/repository/org/";
-    return Stream.of("jupiter-api", "jupiter-engine", "platform-commons", "platform-engine", "platform-launcher")
+    return Stream.of(
+            "jupiter-api",
+            "jupiter-engine",
+            "platform-commons",
+            "platform-engine",
+            "platform-launcher")
         .map(it -> "%sjunit/%s/junit-%s/%s/*".formatted(repository, it.split("-")[0], it, version))
         .collect(Collectors.joining(":", "", ":" + repository + "opentest4j/opentest4j/1.3.0/*"));
   }
@@ -99,7 +113,8 @@ record SandboxCommands(Timings timings, String mongod, Path directory) {
   /** The first run unpacks the extension's program, and does not count. */
   private Timings.Use junit(int members) throws Exception {
     Path classes = Files.createTempDirectory(directory, "junit");
-    Path source = Files.writeString(classes.resolve("OneTest.java"), TEST.formatted(members, mongod));
+    Path source =
+        Files.writeString(classes.resolve("OneTest.java"), TEST.formatted(members, mongod));
     String path = String.join(":", classes.toString(), "sandbox/junit/target/*", junitJars());
     Command.run("javac", "-cp", path, source.toString());
     List<String> test = List.of("java", "-cp", path, "OneTest");

@@ -69,7 +69,8 @@ final class SnapshotHistory {
         "{\"time\":\"%s\",\"tree\":%s,\"paths\":[\"/work\"],\"hostname\":\"shop/shop\",\"tags\":[\"%s\"]}"
             .formatted(Instant.now(), tree, tags.replace(",", "\",\""));
     byte[] file = encrypt(json.getBytes(StandardCharsets.UTF_8));
-    return new File(HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(file)), file);
+    return new File(
+        HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(file)), file);
   }
 
   private byte[] encrypt(byte[] plain) throws Exception {

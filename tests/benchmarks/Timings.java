@@ -58,8 +58,10 @@ final class Timings {
         name,
         () -> {
           Use use = measurement.call();
-          rows.computeIfAbsent(name, _ -> new ArrayList<>()).add(new Row(use, baselineName, baseline));
-          System.err.printf(Locale.ROOT, "  %s: %.2f s, %.0f MiB%n", name, use.seconds(), use.mebibytes());
+          rows.computeIfAbsent(name, _ -> new ArrayList<>())
+              .add(new Row(use, baselineName, baseline));
+          System.err.printf(
+              Locale.ROOT, "  %s: %.2f s, %.0f MiB%n", name, use.seconds(), use.mebibytes());
         });
   }
 
@@ -107,7 +109,8 @@ final class Timings {
   void print() {
     tables.forEach((input, table) -> {
       System.out.printf(
-          "%n| %s | Seconds | Baseline | Its seconds | Ratio | Peak MiB |%n|---|---|---|---|---|---|%n", input);
+          "%n| %s | Seconds | Baseline | Its seconds | Ratio | Peak MiB |%n|---|---|---|---|---|---|%n",
+          input);
       table.forEach((name, sizes) ->
           System.out.printf(
               "| %s | %s | %s | %s | %s | %s |%n",

@@ -164,7 +164,8 @@ public record Dist(Path root, Optional<Path> training) {
 
   /** The argument that names the file with a program's JVM flags. */
   public String flags(Program program) {
-    return "@" + root.resolve("jvm").resolve((program == Program.HELP ? Program.CLI : program).label());
+    return "@"
+        + root.resolve("jvm").resolve((program == Program.HELP ? Program.CLI : program).label());
   }
 
   /** The {@code java} binary that runs this process. */
