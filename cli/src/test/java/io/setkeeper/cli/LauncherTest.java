@@ -237,7 +237,7 @@ class LauncherTest {
     Files.writeString(checkout.resolve("cli/target/dist/aot/help.aot"), "");
 
     assertThat(run("status").said()).containsPattern("-XX:AOTCache=.*/cli.aot");
-    assertThat(run("status", "--help").said()).containsPattern("-XX:AOTCache=.*/help.aot");
+    assertThat(run("--help").said()).containsPattern("-XX:AOTCache=.*/help.aot");
   }
 
   @Test

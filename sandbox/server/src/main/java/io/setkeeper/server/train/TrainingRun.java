@@ -39,6 +39,7 @@ public record TrainingRun(Path directory) {
         List.of("status", kubeconfig),
         List.of("status", "--all-namespaces", kubeconfig),
         List.of("explain", kubeconfig),
+        List.of("status", "--help"),
         List.of("uri", stateOption()),
         List.of("down", stateOption()),
         List.of("down", "--volumes", stateOption()));
