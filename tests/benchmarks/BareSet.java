@@ -1,4 +1,5 @@
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.MINUTES;
 
 import com.mongodb.ConnectionString;
 import com.mongodb.MongoClientSettings;
@@ -63,6 +64,7 @@ final class BareSet implements AutoCloseable {
             MongoClientSettings.builder()
                 .applyConnectionString(new ConnectionString(uri))
                 .applyToServerSettings(server -> server.minHeartbeatFrequency(10, MILLISECONDS))
+                .applyToClusterSettings(it -> it.serverSelectionTimeout(5, MINUTES))
                 .build())) {
       MongoDatabase admin = client.getDatabase("admin");
       Document config = new Document("_id", "rs0").append("members", members);

@@ -287,12 +287,16 @@ public final class Recovery {
         String log =
             kubernetes.pods().resource(pod).inContainer("restore").usingTimestamps().getLog();
         System.err.print(log);
+        if (log.contains("by initial sync")) {
+          synced++;
+          continue;
+        }
         ofData = Math.max(ofData, untilCheck(log, "Fetching the base backup"));
         if (members == 1) {
           replay = untilCheck(log, "Applying the oplog");
           figures.note("replay (s)", replay);
         }
-        synced += log.contains("by initial sync") ? 1 : 0;
+        
       }
       figures.note("download and replay (s)", ofData);
       figures.note("the rest (s)", seconds - ofData);
