@@ -229,6 +229,9 @@ public record ManifestDirectory(Path path) {
    * The texts of the Secrets with data that {@code modernize} has added, by the name of their file.
    */
   public static Map<String, List<String>> newSecrets(Source before, Source after) {
+    if (!after.text().contains("stringData")) {
+      return Map.of();
+    }
     Function<ObjectText, String> key = it -> Json.namespace(it.tree()) + "/" + Json.name(it.tree());
     List<String> old = secretsOf(before).map(key).toList();
     Map<String, List<String>> added = new TreeMap<>();

@@ -104,13 +104,18 @@ public final class Bundle {
   /** The StatefulSets whose pods form replica sets. */
   public Stream<DeclaredSet> sets() {
     return Items.from(last, items.of("StatefulSet")).stream()
-        .flatMap(item -> sets.computeIfAbsent(item, set -> DeclaredSet.of(set, this)).stream());
+        .flatMap(item -> set(item).stream());
+  }
+
+  private Optional<DeclaredSet> set(Item statefulSet) {
+    return sets.computeIfAbsent(statefulSet, it -> DeclaredSet.of(it, this));
   }
 
   /** The StatefulSets of routers that have the label of a sharded cluster. */
   public Stream<DeclaredSet> routers() {
     return items("StatefulSet")
         .filter(item -> new StatefulSetObject(item.tree()).cluster().isPresent())
+        .filter(item -> set(item).isEmpty())
         .flatMap(item -> DeclaredSet.ofRouters(item, this).stream());
   }
 

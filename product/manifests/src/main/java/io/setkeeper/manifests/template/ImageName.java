@@ -26,7 +26,9 @@ public final class ImageName {
   /** The name as it is written, without tag and digest. */
   public static String untagged(String image) {
     // A colon after the last slash starts a tag. A colon before it belongs to a registry's port.
-    return withoutDigest(image).replaceFirst(":[^/:]*$", "");
+    String name = withoutDigest(image);
+    int colon = name.lastIndexOf(':');
+    return colon > name.lastIndexOf('/') ? name.substring(0, colon) : name;
   }
 
   /** The tag; an empty text if there is none. */
@@ -41,7 +43,7 @@ public final class ImageName {
 
   /** The name as it is written, with its tag. */
   public static String withoutDigest(String image) {
-    return image.replaceFirst("@.*$", "");
+    return isPinned(image) ? image.substring(0, image.indexOf('@')) : image;
   }
 
   /** The last segment of the repository. */

@@ -21,7 +21,7 @@ record Draft(String text, Form form, SourceNode root, JsonNode tree) {
     if (object.form() == Form.NO_TEXT) {
       throw ObjectText.shared();
     }
-    return read(object.text(), object.form());
+    return object.draft().orElseGet(() -> read(object.text(), object.form()));
   }
 
   private static Draft read(String text, Form form) {
@@ -89,6 +89,6 @@ record Draft(String text, Form form, SourceNode root, JsonNode tree) {
   }
 
   ObjectText done() {
-    return new ObjectText(text, form, tree);
+    return new ObjectText(this);
   }
 }

@@ -21,7 +21,19 @@ public final class ObjectText implements Part {
   private final String namespace;
   private final Optional<Map<String, String>> selector;
 
+  /** The draft that has produced it, so that the next edit need not parse the text again. */
+  private final Optional<Draft> draft;
+
   ObjectText(String text, Form form, JsonNode tree) {
+    this(text, form, tree, Optional.empty());
+  }
+
+  ObjectText(Draft draft) {
+    this(draft.text(), draft.form(), draft.tree(), Optional.of(draft));
+  }
+
+  private ObjectText(String text, Form form, JsonNode tree, Optional<Draft> draft) {
+    this.draft = draft;
     this.text = text;
     this.form = form;
     this.tree = tree;
@@ -38,6 +50,10 @@ public final class ObjectText implements Part {
 
   Form form() {
     return form;
+  }
+
+  Optional<Draft> draft() {
+    return draft;
   }
 
   /** The object's content. */
