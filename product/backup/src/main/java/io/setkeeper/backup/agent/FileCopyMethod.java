@@ -45,7 +45,7 @@ record FileCopyMethod(Path data, RestoreVerifier verifier, Path directory)
       if (!isTested) {
         return true;
       }
-      attempt.catalog().hasStep("Checking that the base backup opens");
+      attempt.catalog().hasStep("Validating the base backup");
       try {
         verifier.verify(copy, files);
       } catch (UnusableBackupException e) {

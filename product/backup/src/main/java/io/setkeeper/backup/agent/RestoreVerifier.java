@@ -354,11 +354,13 @@ record RestoreVerifier(
   }
 
   /** A base backup with a damaged index still has the documents, so it must not be deleted. */
-  private static void validate(Restoration restoration, CloneMongod mongod) {
+  private static void validate(Restoration restoration, CloneMongod mongod) throws InterruptedException {
     try {
       restoration.validate(mongod);
-    } catch (BackupFailure e) {
-      throw new AbortedException(e);
+    } catch (BackupFailure | MongoException e) {
+      Interruption.check();
+      mongod.checkProgress();
+      throw new AbortedException(FailureReason.of(e));
     }
   }
 

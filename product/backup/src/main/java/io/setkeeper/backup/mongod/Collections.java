@@ -27,8 +27,12 @@ public final class Collections {
      * collection, and has no UUID.
      */
     public boolean isStored() {
-      return info.getString("type").getValue().equals("collection")
-          || info.getDocument("info", new BsonDocument()).containsKey("uuid");
+      return isPlain() || info.getDocument("info", new BsonDocument()).containsKey("uuid");
+    }
+
+    /** Whether it is neither a view nor a time series. */
+    boolean isPlain() {
+      return info.getString("type").getValue().equals("collection");
     }
 
     @Override

@@ -236,6 +236,9 @@ public record Restoration(
 
   /** mongod does not read a collection that it counts as empty. A size may be off by 1%. */
   private static boolean isMiscounted(CloneMongod mongod, Collections.Collection collection) {
+    if (!collection.isPlain()) {
+      return true;
+    }
     BsonDocument ask = new BsonDocument("dataSize", new BsonString(collection.toString()));
     BsonDocument real = mongod.run(collection.database(), ask);
     BsonDocument stored =

@@ -3,9 +3,8 @@ package io.setkeeper.backup.task;
 import io.setkeeper.repository.BackupFailure;
 
 /**
- * A failure that is not caused by the files of a base backup: memory, disk space or the archived
- * oplog are missing, or mongod makes no progress. The base backup stays, and another one would not
- * help.
+ * A failure after which the base backup stays, because its documents may be sound: memory, disk
+ * space or the archived oplog are missing, mongod makes no progress, or a validation fails.
  */
 public final class AbortedException extends RuntimeException {
   private static final long serialVersionUID = 1L;

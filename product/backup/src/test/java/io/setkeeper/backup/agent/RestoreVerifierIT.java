@@ -238,6 +238,8 @@ class RestoreVerifierIT {
       MongoDatabase admin = set.client().getDatabase("admin");
       MongoDatabase shop = set.client().getDatabase("shop");
       run(shop, "{createIndexes: 'items', indexes: [{key: {name: 1}, name: 'name'}]}");
+      run(shop, "{create: 'readings', timeseries: {timeField: 'at'}}");
+      run(shop, "{insert: 'readings', documents: [{at: {$date: '2026-01-01T00:00:00Z'}}]}");
       var _ = set.insert("shop", "orders", "{_id: 'copied'}");
       run(admin, "{configureFailPoint: 'skipIndexNewRecords', mode: 'alwaysOn'}");
       var _ = set.insert("shop", "items", "{name: 'tea'}");

@@ -48,6 +48,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
+import io.setkeeper.repository.history.RestoreRates;
 
 /**
  * A member joins a real primary from a real repository. The test answers in place of the sidecar.
@@ -115,7 +116,7 @@ class SeedJobIT {
     var _ = repository.save(files, set, archived, Versions.features(primary.client()));
     var _ =
         repository.save(
-            new Verification("", set, new RestoreTestResult(Instant.now(), Duration.ZERO, "")));
+            new Verification("", set, new RestoreTestResult(Instant.now(), Duration.ZERO, ""), RestoreRates.UNMEASURED, archived.seconds()));
   }
 
   @AfterEach

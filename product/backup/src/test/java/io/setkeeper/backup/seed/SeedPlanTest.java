@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import io.setkeeper.repository.history.RestoreRates;
 
 class SeedPlanTest {
   private static final long SIZE = 10L << 30;
@@ -41,15 +42,15 @@ class SeedPlanTest {
   }
 
   @Test
-  void onlyARestoreTestThatBeganAfterTheBaseBackupSavesItsValidation() {
+  void onlyARestoreTestThatHasValidatedTheBaseBackupSavesItsValidation() {
     assertThat(plan(BACKUPS).isTested()).isFalse();
-    assertThat(plan(tested(105, "")).isTested()).isFalse();
-    assertThat(plan(tested(120, "")).isTested()).isTrue();
+    assertThat(plan(tested(50, "")).isTested()).isFalse();
+    assertThat(plan(tested(100, "")).isTested()).isTrue();
   }
 
   @Test
   void aFailedRestoreTestMeansAnInitialSync() {
-    assertThatThrownBy(() -> plan(tested(120, "shop.orders differ")))
+    assertThatThrownBy(() -> plan(tested(100, "shop.orders differ")))
         .hasMessageContaining("restore test has failed");
   }
 
@@ -72,12 +73,12 @@ class SeedPlanTest {
         .hasMessageContainingAll("would fill the volume", "91", "100");
   }
 
-  private static Backups tested(long ended, String fault) {
+  private static Backups tested(long base, String fault) {
     return BACKUPS.plus(
         new Verification(
             "test",
             "rs",
-            new RestoreTestResult(Instant.ofEpochSecond(ended), Duration.ofSeconds(10), fault)));
+            new RestoreTestResult(Instant.ofEpochSecond(120), Duration.ofSeconds(10), fault), RestoreRates.UNMEASURED, base));
   }
 
   private static SeedPlan plan(Backups backups) {

@@ -315,11 +315,14 @@ public record Backups(
         .findFirst();
   }
 
-  /** Whether a restore test has validated a base backup, and found it sound. */
+  /** Whether the last restore test of a base backup has validated it, and found it sound. */
   public boolean hasPassed(BaseBackup copy) {
-    return restoreTests.stream()
-        .anyMatch(it ->
-            it.set().equals(copy.set()) && it.tested() == copy.at().seconds() && it.foundSound());
+    for (Verification test : restoreTests.reversed()) {
+      if (test.set().equals(copy.set()) && test.tested() == copy.at().seconds()) {
+        return test.validates() && test.foundSound();
+      }
+    }
+    return false;
   }
 
   /** The second of the newest base backup of a set that a restore test has a result for, or 0. */

@@ -245,9 +245,9 @@ public final class Repository {
             ",",
             Snapshots.restoreTest(result),
             Snapshots.rates(unsaved.rates()),
-            Snapshots.tested(unsaved.tested()));
+            Snapshots.tested(unsaved));
     return new Verification(
-        save(files, unsaved.set(), tags), unsaved.set(), result, unsaved.rates(), unsaved.tested());
+        save(files, unsaved.set(), tags), unsaved.set(), result, unsaved.rates(), unsaved.tested(), unsaved.validates());
   }
 
   String save(Path files, String set, String what) throws InterruptedException {

@@ -34,6 +34,7 @@ final class Snapshots {
   private static final String OPLOG = "oplog=";
   private static final String RESTORE_TEST = "proof=";
   private static final String TESTED = "tested=";
+  private static final String VALIDATES = "validates";
   private static final String COMPLETE = "complete=";
   private static final String FEATURES = "fcv=";
   private static final String WORK = "work=";
@@ -79,8 +80,8 @@ final class Snapshots {
     return RATES + rates.bytesPerSecond() + "." + rates.workPerSecond();
   }
 
-  static String tested(long second) {
-    return TESTED + second;
+  static String tested(Verification test) {
+    return TESTED + test.tested() + (test.validates() ? "," + VALIDATES : "");
   }
 
   /** A fault names collections, which can have any character. */
@@ -165,7 +166,7 @@ final class Snapshots {
       to.add(
           tested.isEmpty()
               ? new Verification(id, set, result(restoreTest), measured)
-              : new Verification(id, set, result(restoreTest), measured, tested.getFirst()));
+              : new Verification(id, set, result(restoreTest), measured, tested.getFirst(), tags.contains(VALIDATES)));
     }
   }
 

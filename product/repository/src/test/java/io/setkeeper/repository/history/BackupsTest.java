@@ -216,6 +216,21 @@ class BackupsTest {
     assertThat(backups.plus(new Verification("small", SET, small)).unverified(last)).isEmpty();
   }
 
+  @Test
+  void aBaseBackupHasPassedOnlyIfItsLastTestHasValidatedIt() {
+    BaseBackup copy = new BaseBackup("base", SET, new OpTime(1, 1000, 1));
+    RestoreRates rates = RestoreRates.UNMEASURED;
+    RestoreTestResult sound = new RestoreTestResult(Instant.ofEpochSecond(1100), Duration.ZERO, "");
+    RestoreTestResult damaged =
+        new RestoreTestResult(Instant.ofEpochSecond(1200), Duration.ZERO, "damaged");
+    Backups passed = Backups.NONE.plus(new Verification("a", SET, sound, rates, 1000));
+
+    assertThat(passed.hasPassed(copy)).isTrue();
+    assertThat(passed.plus(new Verification("b", SET, damaged, rates, 1000)).hasPassed(copy)).isFalse();
+    assertThat(Backups.NONE.plus(new Verification("c", SET, sound, rates, 1000, false)).hasPassed(copy))
+        .isFalse();
+  }
+
   private static Verification restoreTest(String id, Instant ended) {
     return new Verification(id, SET, new RestoreTestResult(ended, Duration.ofSeconds(7), ""));
   }
