@@ -296,7 +296,6 @@ public final class Recovery {
           replay = untilCheck(log, "Applying the oplog");
           figures.note("replay (s)", replay);
         }
-        
       }
       figures.note("download and replay (s)", ofData);
       figures.note("the rest (s)", seconds - ofData);

@@ -239,8 +239,12 @@ record ReferenceSet(Harness harness, ClusterSet cluster, Path directory) {
                   running.get().getStatus().getConditions().stream()
                       .anyMatch(it -> it.getType().matches("Complete|Failed")));
           var pods = cluster.kubernetes().pods().inNamespace(cluster.namespace());
-      Pod pod = pods.withLabel("job-name", running.get().getMetadata().getName()).list().getItems().getFirst();
-      String log = pods.resource(pod).inContainer("restore-test").getLog();
+          Pod pod =
+              pods.withLabel("job-name", running.get().getMetadata().getName())
+                  .list()
+                  .getItems()
+                  .getFirst();
+          String log = pods.resource(pod).inContainer("restore-test").getLog();
           System.err.print(log);
           if (running.get().getStatus().getSucceeded() == null || log.contains("FAILED")) {
             throw new IllegalStateException(log);

@@ -354,7 +354,8 @@ record RestoreVerifier(
   }
 
   /** A base backup with a damaged index still has the documents, so it must not be deleted. */
-  private static void validate(Restoration restoration, CloneMongod mongod) throws InterruptedException {
+  private static void validate(Restoration restoration, CloneMongod mongod)
+      throws InterruptedException {
     try {
       restoration.validate(mongod);
     } catch (BackupFailure | MongoException e) {

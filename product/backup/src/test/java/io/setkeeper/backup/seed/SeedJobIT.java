@@ -17,6 +17,7 @@ import io.setkeeper.core.state.OpTime;
 import io.setkeeper.mongodb.SeedRequests;
 import io.setkeeper.mongodb.backup.RestoreTestResult;
 import io.setkeeper.repository.BackupSettings;
+import io.setkeeper.repository.history.RestoreRates;
 import io.setkeeper.repository.history.Verification;
 import io.setkeeper.repository.restic.Repository;
 import io.setkeeper.system.FileTree;
@@ -48,7 +49,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
-import io.setkeeper.repository.history.RestoreRates;
 
 /**
  * A member joins a real primary from a real repository. The test answers in place of the sidecar.
@@ -116,7 +116,12 @@ class SeedJobIT {
     var _ = repository.save(files, set, archived, Versions.features(primary.client()));
     var _ =
         repository.save(
-            new Verification("", set, new RestoreTestResult(Instant.now(), Duration.ZERO, ""), RestoreRates.UNMEASURED, archived.seconds()));
+            new Verification(
+                "",
+                set,
+                new RestoreTestResult(Instant.now(), Duration.ZERO, ""),
+                RestoreRates.UNMEASURED,
+                archived.seconds()));
   }
 
   @AfterEach

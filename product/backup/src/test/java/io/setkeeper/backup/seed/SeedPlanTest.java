@@ -11,13 +11,13 @@ import io.setkeeper.repository.history.Backups;
 import io.setkeeper.repository.history.BaseBackup;
 import io.setkeeper.repository.history.OplogSegment;
 import io.setkeeper.repository.history.ReplayWork;
+import io.setkeeper.repository.history.RestoreRates;
 import io.setkeeper.repository.history.Verification;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import io.setkeeper.repository.history.RestoreRates;
 
 class SeedPlanTest {
   private static final long SIZE = 10L << 30;
@@ -78,7 +78,9 @@ class SeedPlanTest {
         new Verification(
             "test",
             "rs",
-            new RestoreTestResult(Instant.ofEpochSecond(120), Duration.ofSeconds(10), fault), RestoreRates.UNMEASURED, base));
+            new RestoreTestResult(Instant.ofEpochSecond(120), Duration.ofSeconds(10), fault),
+            RestoreRates.UNMEASURED,
+            base));
   }
 
   private static SeedPlan plan(Backups backups) {

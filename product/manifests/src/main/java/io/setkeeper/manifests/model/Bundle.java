@@ -103,8 +103,7 @@ public final class Bundle {
 
   /** The StatefulSets whose pods form replica sets. */
   public Stream<DeclaredSet> sets() {
-    return Items.from(last, items.of("StatefulSet")).stream()
-        .flatMap(item -> set(item).stream());
+    return Items.from(last, items.of("StatefulSet")).stream().flatMap(item -> set(item).stream());
   }
 
   private Optional<DeclaredSet> set(Item statefulSet) {

@@ -14,7 +14,12 @@ import io.setkeeper.mongodb.backup.RestoreTestResult;
  *     compared its documents.
  */
 public record Verification(
-    String id, String set, RestoreTestResult result, RestoreRates rates, long tested, boolean validates) {
+    String id,
+    String set,
+    RestoreTestResult result,
+    RestoreRates rates,
+    long tested,
+    boolean validates) {
   /**
    * The beginning of a fault that is about the space for a restore or about other sets, and not
    * about these backups.
@@ -22,7 +27,8 @@ public record Verification(
   public static final String ONLY_SPACE = "the data is identical, but ";
 
   /** A result of this version. */
-  public Verification(String id, String set, RestoreTestResult result, RestoreRates rates, long tested) {
+  public Verification(
+      String id, String set, RestoreTestResult result, RestoreRates rates, long tested) {
     this(id, set, result, rates, tested, true);
   }
 

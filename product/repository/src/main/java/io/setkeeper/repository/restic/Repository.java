@@ -247,7 +247,12 @@ public final class Repository {
             Snapshots.rates(unsaved.rates()),
             Snapshots.tested(unsaved));
     return new Verification(
-        save(files, unsaved.set(), tags), unsaved.set(), result, unsaved.rates(), unsaved.tested(), unsaved.validates());
+        save(files, unsaved.set(), tags),
+        unsaved.set(),
+        result,
+        unsaved.rates(),
+        unsaved.tested(),
+        unsaved.validates());
   }
 
   String save(Path files, String set, String what) throws InterruptedException {

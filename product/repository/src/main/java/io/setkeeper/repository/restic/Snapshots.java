@@ -166,7 +166,13 @@ final class Snapshots {
       to.add(
           tested.isEmpty()
               ? new Verification(id, set, result(restoreTest), measured)
-              : new Verification(id, set, result(restoreTest), measured, tested.getFirst(), tags.contains(VALIDATES)));
+              : new Verification(
+                  id,
+                  set,
+                  result(restoreTest),
+                  measured,
+                  tested.getFirst(),
+                  tags.contains(VALIDATES)));
     }
   }
 

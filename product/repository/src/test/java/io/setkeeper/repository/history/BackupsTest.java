@@ -226,8 +226,12 @@ class BackupsTest {
     Backups passed = Backups.NONE.plus(new Verification("a", SET, sound, rates, 1000));
 
     assertThat(passed.hasPassed(copy)).isTrue();
-    assertThat(passed.plus(new Verification("b", SET, damaged, rates, 1000)).hasPassed(copy)).isFalse();
-    assertThat(Backups.NONE.plus(new Verification("c", SET, sound, rates, 1000, false)).hasPassed(copy))
+    assertThat(passed.plus(new Verification("b", SET, damaged, rates, 1000)).hasPassed(copy))
+        .isFalse();
+    assertThat(
+            Backups.NONE
+                .plus(new Verification("c", SET, sound, rates, 1000, false))
+                .hasPassed(copy))
         .isFalse();
   }
 
