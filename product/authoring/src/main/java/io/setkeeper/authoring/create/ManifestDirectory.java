@@ -229,12 +229,12 @@ public record ManifestDirectory(Path path) {
    * The texts of the Secrets with data that {@code modernize} has added, by the name of their file.
    */
   public static Map<String, List<String>> newSecrets(Source before, Source after) {
+    Map<String, List<String>> added = new TreeMap<>();
     if (!after.text().contains("stringData")) {
-      return Map.of();
+      return added;
     }
     Function<ObjectText, String> key = it -> Json.namespace(it.tree()) + "/" + Json.name(it.tree());
     List<String> old = secretsOf(before).map(key).toList();
-    Map<String, List<String>> added = new TreeMap<>();
     for (ObjectText it : secretsOf(after).toList()) {
       if (it.tree().has("stringData") && !old.contains(key.apply(it))) {
         String name = it.text().contains("RESTIC_") ? "backup" : Json.name(it.tree());
