@@ -3,7 +3,9 @@ package io.setkeeper.backup.mongod;
 import com.mongodb.client.MongoClient;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.bson.BsonDocument;
+import org.bson.BsonValue;
 
 /** The collections of a mongod that replication copies. */
 public final class Collections {
@@ -27,7 +29,11 @@ public final class Collections {
      * collection, and has no UUID.
      */
     public boolean isStored() {
-      return isPlain() || info.getDocument("info", new BsonDocument()).containsKey("uuid");
+      return isPlain() || uuid().isPresent();
+    }
+
+    Optional<BsonValue> uuid() {
+      return Optional.ofNullable(info.getDocument("info", new BsonDocument()).get("uuid"));
     }
 
     /** Whether it is neither a view nor a time series. */

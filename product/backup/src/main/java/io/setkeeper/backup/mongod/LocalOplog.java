@@ -8,19 +8,25 @@ import com.mongodb.client.model.Sorts;
 import io.setkeeper.backup.oplog.Entries;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.mongodb.BackupLock;
+import io.setkeeper.mongodb.Databases;
 import io.setkeeper.repository.BackupFailure;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.bson.BsonArray;
 import org.bson.BsonBoolean;
 import org.bson.BsonDocument;
 import org.bson.BsonInt32;
 import org.bson.BsonString;
 import org.bson.BsonTimestamp;
+import org.bson.BsonValue;
 import org.bson.RawBsonDocument;
+import org.bson.conversions.Bson;
 import org.bson.types.ObjectId;
 
 /**
@@ -91,6 +97,27 @@ final class LocalOplog {
   long countAfterCheckpoint() {
     BsonTimestamp checkpoint = mongod.log().checkpoint();
     return checkpoint.getValue() == 0 ? 0 : entries.countDocuments(Filters.gt("ts", checkpoint));
+  }
+
+  /**
+   * The collections that the next start may write to: those that an entry after the checkpoint
+   * names, and MongoDB's own. A transaction that has begun earlier may write to any.
+   */
+  Predicate<Collections.Collection> writtenAfterCheckpoint() {
+    BsonTimestamp checkpoint = mongod.log().checkpoint();
+    Bson later = Filters.gt("ts", checkpoint);
+    Bson commands = Filters.and(later, Filters.eq("op", "c"));
+    Bson begunEarlier =
+        Filters.and(
+            commands,
+            Filters.gt("prevOpTime.ts", new BsonTimestamp(0)),
+            Filters.lte("prevOpTime.ts", checkpoint));
+    if (checkpoint.getValue() == 0 || entries.find(begunEarlier).first() != null) {
+      return _ -> true;
+    }
+    Set<BsonValue> uuids = entries.distinct("ui", later, BsonValue.class).into(new HashSet<>());
+    entries.distinct("o.applyOps.ui", commands, BsonValue.class).into(uuids);
+    return it -> !Databases.isOfUser(it.database()) || it.uuid().map(uuids::contains).orElse(true);
   }
 
   /** Adds an entry. It is in the files after {@link #flush}. */

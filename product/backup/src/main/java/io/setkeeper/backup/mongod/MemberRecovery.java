@@ -105,7 +105,7 @@ public record MemberRecovery(
         }
         isFinished = cluster.isEmpty() && tryStore(primary, config);
         if (isFinished) {
-          validate(primary);
+          validate(replay, primary);
         }
         if (set.use() == RestoredSet.Use.READ_ONLY) {
           primary.stop();
@@ -250,7 +250,7 @@ public record MemberRecovery(
       try {
         before.accept(alone);
         cluster.ifPresent(it -> it.check(alone));
-        validate(alone);
+        validate(replay, alone);
         Restoration.store(alone, config);
       } catch (MongoException e) {
         alone.checkProgress();
@@ -260,12 +260,12 @@ public record MemberRecovery(
     }
   }
 
-  private void validate(CloneMongod mongod) {
+  private void validate(Replay replay, CloneMongod mongod) {
     tell("Checking the collections");
     if (validates) {
       restoration.validate(mongod);
     } else {
-      restoration.correctCounts(mongod);
+      restoration.correctCounts(mongod, replay.written());
     }
   }
 

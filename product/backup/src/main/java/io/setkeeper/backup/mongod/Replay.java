@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.bson.BsonDocument;
 import org.bson.BsonInt32;
 
@@ -23,10 +24,17 @@ import org.bson.BsonInt32;
  * @param port the port of its only member
  * @param last the last entry of the oplog
  * @param entries the number of entries to apply
+ * @param written the collections that they may write to
  * @param memory the memory of the container and of its machine
  */
 record Replay(
-    Restoration of, BsonDocument original, int port, OpTime last, long entries, HostMemory memory) {
+    Restoration of,
+    BsonDocument original,
+    int port,
+    OpTime last,
+    long entries,
+    Predicate<Collections.Collection> written,
+    HostMemory memory) {
   /** The state that the config in the files lets the mongod reach. */
   enum Role {
     PRIMARY,

@@ -177,7 +177,14 @@ public record Restoration(
       alone.collection("local", RollbackProbe.COLLECTION).deleteMany(new BsonDocument());
       store(alone, config);
       Replay replay =
-          new Replay(this, old, port, last, unapplied + added.get(), HostMemory.of(alone));
+          new Replay(
+              this,
+              old,
+              port,
+              last,
+              unapplied + added.get(),
+              oplog.writtenAfterCheckpoint(),
+              HostMemory.of(alone));
       alone.stop();
       return replay;
     } catch (MongoException e) {
@@ -227,11 +234,18 @@ public record Restoration(
   }
 
   /**
-   * Reads every document in the scope, which verifies its checksum. It validates only the
-   * collections whose statistics the replay has left outdated, because nothing else corrects them.
+   * Validates only the collections in the scope whose statistics the replay has left outdated,
+   * because nothing else corrects them.
+   *
+   * @param written those that the replay may have written to
    */
-  void correctCounts(CloneMongod mongod) {
-    validate(mongod, it -> scope.includes(it.database(), it.name()) && isMiscounted(mongod, it));
+  void correctCounts(CloneMongod mongod, Predicate<Collections.Collection> written) {
+    validate(
+        mongod,
+        it ->
+            scope.includes(it.database(), it.name())
+                && written.test(it)
+                && isMiscounted(mongod, it));
   }
 
   /** mongod does not read a collection that it counts as empty. A size may be off by 1%. */

@@ -251,8 +251,8 @@ record VolumeRestore(
         ClusterAddresses.in(settings.environment())
             .map(to -> new ClusterRewrite(to, settings.isReadOnly(), out));
     RestoredSet set = members.set(fetched.plan().copy(), fetched.copyBytes());
-    // Members can fall back to different base backups, so none can rely on another's validation.
-    // In place, no write waits for it.
+    // Each member validates an untested base backup, because another may have used an older one.
+    // An in-place restore always validates, while the original still serves the clients.
     boolean validates = !own.hasPassed(fetched.plan().copy()) || members.isStaging();
     MemberRecovery recovery = new MemberRecovery(restoration, set, cluster, credentials, validates);
     Instant begun = Instant.now();

@@ -244,7 +244,12 @@ class RestoreVerifierIT {
       run(admin, "{configureFailPoint: 'skipIndexNewRecords', mode: 'alwaysOn'}");
       var _ = set.insert("shop", "items", "{name: 'tea'}");
       run(admin, "{configureFailPoint: 'skipIndexNewRecords', mode: 'off'}");
+      var _ = set.insert("shop", "carts", "{_id: 'copied'}");
       BaseBackup copy = saveShort(set, files);
+      try (ClientSession session = set.client().startSession()) {
+        session.withTransaction(
+            () -> shop.getCollection("carts").insertOne(session, new Document()));
+      }
       OpTime last = set.insert("shop", "orders", "{_id: 'replayed'}");
       set.archive(copy.at(), last);
 
@@ -263,9 +268,10 @@ class RestoreVerifierIT {
       set.restore(last, volume);
       try (CloneMongod alone =
           CloneMongod.alone(Need.MONGOD.program(), volume, Supervision.logging())) {
-        assertThat(
-                alone.client().getDatabase("shop").getCollection("orders").estimatedDocumentCount())
-            .isEqualTo(2);
+        assertThat(List.of("orders", "carts", "items"))
+            .map(
+                it -> alone.client().getDatabase("shop").getCollection(it).estimatedDocumentCount())
+            .containsExactly(2L, 2L, 1L);
       }
     }
   }
