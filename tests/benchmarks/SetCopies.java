@@ -22,7 +22,10 @@ final class SetCopies implements AutoCloseable {
   SetCopies(KubernetesClient kubernetes, String original, int count) {
     this.kubernetes = kubernetes;
     this.original = original;
-    this.namespaces = IntStream.range(0, count).mapToObj(it -> "%s-%d-of-%d".formatted(original, it, count)).toList();
+    this.namespaces =
+        IntStream.range(0, count)
+            .mapToObj(it -> "%s-%d-of-%d".formatted(original, it, count))
+            .toList();
   }
 
   /** The StatefulSets come last, and adopt the pods. */

@@ -16,6 +16,7 @@ import java.util.List;
  * @param directory the directory of the training
  */
 public record TrainingRun(Path directory) {
+  private static final String IMAGE = "--sidecar-image=example.org/setkeeper/keeper:1";
 
   /** The command that starts the sandbox. */
   public List<String> up() {
@@ -32,7 +33,12 @@ public record TrainingRun(Path directory) {
   /** The other commands. With a kubeconfig, a command takes the path through a cluster. */
   public List<List<String>> afterUp() throws IOException {
     String kubeconfig = "--kubeconfig=" + writeKubeconfig();
+    String created = directory.resolve("created").toString();
     return List.of(
+        List.of("create", "shop", IMAGE, "--backup=s3:https://s3.example.org/shop", "-o", created),
+        List.of("check", created),
+        List.of("modernize", IMAGE, manifests().toString()),
+        List.of("history", kubeconfig),
         List.of("status", stateOption()),
         List.of("status", "--output=json", stateOption()),
         List.of("status", "--direct", kubeconfig),
