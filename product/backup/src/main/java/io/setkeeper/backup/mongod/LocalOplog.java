@@ -8,25 +8,19 @@ import com.mongodb.client.model.Sorts;
 import io.setkeeper.backup.oplog.Entries;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.mongodb.BackupLock;
-import io.setkeeper.mongodb.Databases;
 import io.setkeeper.repository.BackupFailure;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
-import java.util.function.Predicate;
 import org.bson.BsonArray;
 import org.bson.BsonBoolean;
 import org.bson.BsonDocument;
 import org.bson.BsonInt32;
 import org.bson.BsonString;
 import org.bson.BsonTimestamp;
-import org.bson.BsonValue;
 import org.bson.RawBsonDocument;
-import org.bson.conversions.Bson;
 import org.bson.types.ObjectId;
 
 /**
@@ -99,25 +93,14 @@ final class LocalOplog {
     return checkpoint.getValue() == 0 ? 0 : entries.countDocuments(Filters.gt("ts", checkpoint));
   }
 
-  /**
-   * The collections that the next start may write to: those that an entry after the checkpoint
-   * names, and MongoDB's own. A transaction that has begun earlier may write to any.
-   */
-  Predicate<Collections.Collection> writtenAfterCheckpoint() {
+  /** The collections that those entries write to. A query does not find the added ones. */
+  WrittenCollections writtenAfterCheckpoint() {
     BsonTimestamp checkpoint = mongod.log().checkpoint();
-    Bson later = Filters.gt("ts", checkpoint);
-    Bson commands = Filters.and(later, Filters.eq("op", "c"));
-    Bson begunEarlier =
-        Filters.and(
-            commands,
-            Filters.gt("prevOpTime.ts", new BsonTimestamp(0)),
-            Filters.lte("prevOpTime.ts", checkpoint));
-    if (checkpoint.getValue() == 0 || entries.find(begunEarlier).first() != null) {
-      return _ -> true;
+    WrittenCollections written = new WrittenCollections(checkpoint);
+    if (checkpoint.getValue() != 0) {
+      entries.find(Filters.gt("ts", checkpoint)).forEach(written::add);
     }
-    Set<BsonValue> uuids = entries.distinct("ui", later, BsonValue.class).into(new HashSet<>());
-    entries.distinct("o.applyOps.ui", commands, BsonValue.class).into(uuids);
-    return it -> !Databases.isOfUser(it.database()) || it.uuid().map(uuids::contains).orElse(true);
+    return written;
   }
 
   /** Adds an entry. It is in the files after {@link #flush}. */

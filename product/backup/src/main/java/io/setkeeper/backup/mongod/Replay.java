@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
 import org.bson.BsonDocument;
 import org.bson.BsonInt32;
 
@@ -33,7 +32,7 @@ record Replay(
     int port,
     OpTime last,
     long entries,
-    Predicate<Collections.Collection> written,
+    WrittenCollections written,
     HostMemory memory) {
   /** The state that the config in the files lets the mongod reach. */
   enum Role {

@@ -161,6 +161,7 @@ public record Restoration(
               .map(it -> Entries.position(it.start()))
               .orElse(copied));
       long unapplied = omission.isPresent() ? 0 : oplog.countAfterCheckpoint();
+      WrittenCollections written = oplog.writtenAfterCheckpoint();
       AtomicLong added = new AtomicLong();
       OpTime last =
           add(
@@ -169,6 +170,7 @@ public record Restoration(
               later,
               entry -> {
                 oplog.add(entry);
+                written.add(entry);
                 added.incrementAndGet();
               });
       oplog.flush();
@@ -177,14 +179,7 @@ public record Restoration(
       alone.collection("local", RollbackProbe.COLLECTION).deleteMany(new BsonDocument());
       store(alone, config);
       Replay replay =
-          new Replay(
-              this,
-              old,
-              port,
-              last,
-              unapplied + added.get(),
-              oplog.writtenAfterCheckpoint(),
-              HostMemory.of(alone));
+          new Replay(this, old, port, last, unapplied + added.get(), written, HostMemory.of(alone));
       alone.stop();
       return replay;
     } catch (MongoException e) {
@@ -236,15 +231,13 @@ public record Restoration(
   /**
    * Validates only the collections in the scope whose statistics the replay has left outdated,
    * because nothing else corrects them.
-   *
-   * @param written those that the replay may have written to
    */
-  void correctCounts(CloneMongod mongod, Predicate<Collections.Collection> written) {
+  void correctCounts(CloneMongod mongod, WrittenCollections written) {
     validate(
         mongod,
         it ->
             scope.includes(it.database(), it.name())
-                && written.test(it)
+                && written.contains(it)
                 && isMiscounted(mongod, it));
   }
 
