@@ -96,10 +96,11 @@ final class LocalOplog {
   /** The collections that those entries write to. A query does not find the added ones. */
   WrittenCollections writtenAfterCheckpoint() {
     BsonTimestamp checkpoint = mongod.log().checkpoint();
-    WrittenCollections written = new WrittenCollections(checkpoint);
-    if (checkpoint.getValue() != 0) {
-      entries.find(Filters.gt("ts", checkpoint)).forEach(written::add);
+    if (checkpoint.getValue() == 0 || OplogTrim.hasOpenTransaction(mongod)) {
+      return WrittenCollections.any();
     }
+    WrittenCollections written = new WrittenCollections(checkpoint);
+    entries.find(Filters.gt("ts", checkpoint)).forEach(written::add);
     return written;
   }
 

@@ -38,8 +38,7 @@ public record Omission(
       throw new BackupFailure("mongod has opened another checkpoint");
     }
     try {
-      if (OplogTrim.isPartial(start)
-          || alone.collection("config", "transactions").find(OplogTrim.OPEN).first() != null) {
+      if (OplogTrim.isPartial(start) || OplogTrim.hasOpenTransaction(alone)) {
         throw new BackupFailure("a transaction was open during the base backup");
       }
       for (StoredCatalog.Entry each : withoutFiles) {

@@ -81,7 +81,7 @@ public record OplogRestart(Path program, Path files, FileOptions options, Superv
     try (CloneMongod alone = open()) {
       // The base backup may have the mark of an earlier restore.
       alone.collection(LOCAL, MARK).deleteMany(Filters.empty());
-      if (alone.collection("config", "transactions").countDocuments(OplogTrim.OPEN) == 0) {
+      if (!OplogTrim.hasOpenTransaction(alone)) {
         mark(alone, Entries.timestamp(restored), newest(alone).getTimestamp("ts"));
       }
       end = markedEnd(alone);

@@ -37,7 +37,7 @@ import org.bson.conversions.Bson;
  */
 final class OplogTrim {
   /** Selects the sessions in {@code config.transactions} whose transaction is open. */
-  static final Bson OPEN = Filters.in("state", "prepared", "inProgress");
+  private static final Bson OPEN = Filters.in("state", "prepared", "inProgress");
 
   private static final String LOCAL = "local";
   private static final String OPLOG = "oplog.rs";
@@ -161,6 +161,10 @@ final class OplogTrim {
       }
     }
     return first;
+  }
+
+  static boolean hasOpenTransaction(CloneMongod alone) {
+    return alone.collection("config", "transactions").find(OPEN).first() != null;
   }
 
   static boolean isPartial(RawBsonDocument entry) {

@@ -18,11 +18,17 @@ final class WrittenCollections {
   private boolean areUnknown;
 
   /**
-   * @param checkpoint the time after which the replay begins; 0 if it is unknown
+   * @param checkpoint the time after which the replay begins
    */
   WrittenCollections(BsonTimestamp checkpoint) {
     this.checkpoint = checkpoint;
-    this.areUnknown = checkpoint.getValue() == 0;
+  }
+
+  /** For a replay whose entries don't name all that it changes. */
+  static WrittenCollections any() {
+    WrittenCollections all = new WrittenCollections(new BsonTimestamp(0));
+    all.areUnknown = true;
+    return all;
   }
 
   /** Takes note of an entry of the replay. */

@@ -203,6 +203,7 @@ class RestoreVerifierIT {
       set.restore(second.at(), directory.resolve("volume"));
       assertThat(BackedUpMongod.orders(directory.resolve("volume")))
           .containsExactlyInAnyOrder("plain", "committed later");
+      assertThat(storedCounts(directory.resolve("volume"), "orders")).containsExactly(2L);
     }
   }
 
@@ -266,13 +267,7 @@ class RestoreVerifierIT {
                       "", copy.set(), passed, RestoreRates.UNMEASURED, copy.at().seconds()));
       Path volume = directory.resolve("volume");
       set.restore(last, volume);
-      try (CloneMongod alone =
-          CloneMongod.alone(Need.MONGOD.program(), volume, Supervision.logging())) {
-        assertThat(List.of("orders", "carts", "items"))
-            .map(
-                it -> alone.client().getDatabase("shop").getCollection(it).estimatedDocumentCount())
-            .containsExactly(2L, 2L, 1L);
-      }
+      assertThat(storedCounts(volume, "orders", "carts", "items")).containsExactly(2L, 2L, 1L);
     }
   }
 
@@ -508,6 +503,13 @@ class RestoreVerifierIT {
     BaseBackup copy = saveShort(set, files);
     set.archive(set.repository().list().archived(BackedUpMongod.SET).orElseThrow(), copy.at());
     return verify(set, copy, files);
+  }
+
+  private static List<Long> storedCounts(Path volume, String... collections) throws Exception {
+    try (CloneMongod alone = CloneMongod.alone(Need.MONGOD.program(), volume, Supervision.logging())) {
+      MongoDatabase shop = alone.client().getDatabase("shop");
+      return List.of(collections).stream().map(it -> shop.getCollection(it).estimatedDocumentCount()).toList();
+    }
   }
 
   private static void holdCheckpoint(MongoDatabase admin, BsonTimestamp at) {
