@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Changes of the repositories of a set that is declared as on a cluster. Each test continues with
  * the set that the one before it leaves.
  */
-@Needs({Need.MONGOD, Need.RESTIC})
+@Needs({Need.MONGOD, Need.RESTIC, Need.KUBECTL})
 @Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class BackupRepositoriesIT {
@@ -62,14 +62,7 @@ class BackupRepositoriesIT {
   @Order(2)
   void aSecondRepositoryIsAddedToTheSetAndItsManifests() {
     set.putSecret(
-        "second",
-        Map.of(
-            "RESTIC_REPOSITORY",
-            second.toString(),
-            "RESTIC_PASSWORD",
-            "two",
-            "SETKEEPER_BACKUP_RESTORE_TEST",
-            "false"));
+        "second", Map.of("RESTIC_REPOSITORY", second.toString(), "RESTIC_PASSWORD", "two"));
     assertThat(set.refused("backup", "copy", "--to=typo").all()).contains("no Secret 'typo'");
     var _ = orders.add("copied");
 
@@ -109,10 +102,20 @@ class BackupRepositoriesIT {
     assertThat(set.backups().report().path("windows")).hasSize(1);
   }
 
-  /** The Secret of the repository to which the set has moved turns the test off. */
   @Test
   @Order(5)
   void aBaseBackupIsNotTestedIfTheRestoreTestIsOff() {
+    // As after modernize --no-restore-test, neither the pods nor a CronJob have the test.
+    var _ =
+        set.kubectl()
+            .ok(
+                "set",
+                "env",
+                "statefulset/mongo",
+                "--containers=backup",
+                "SETKEEPER_BACKUP_RESTORE_TEST_JOB-");
+    var _ = set.kubectl().ok("rollout", "status", "statefulset/mongo");
+    var _ = set.awaitConverged();
     String before = storedRestoreTests();
 
     assertThat(set.cli().ok("backup", "now")).contains("The restore test is disabled");

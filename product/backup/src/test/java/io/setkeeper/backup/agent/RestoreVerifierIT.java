@@ -506,9 +506,12 @@ class RestoreVerifierIT {
   }
 
   private static List<Long> storedCounts(Path volume, String... collections) throws Exception {
-    try (CloneMongod alone = CloneMongod.alone(Need.MONGOD.program(), volume, Supervision.logging())) {
+    try (CloneMongod alone =
+        CloneMongod.alone(Need.MONGOD.program(), volume, Supervision.logging())) {
       MongoDatabase shop = alone.client().getDatabase("shop");
-      return List.of(collections).stream().map(it -> shop.getCollection(it).estimatedDocumentCount()).toList();
+      return List.of(collections).stream()
+          .map(it -> shop.getCollection(it).estimatedDocumentCount())
+          .toList();
     }
   }
 
