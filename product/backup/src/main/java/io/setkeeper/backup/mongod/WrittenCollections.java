@@ -33,7 +33,8 @@ final class WrittenCollections {
 
   /** Takes note of an entry of the replay. */
   void add(BsonDocument entry) {
-    if (entry.get("ui") instanceof BsonValue uuid) {
+    BsonValue uuid = entry.get("ui");
+    if (uuid != null) {
       uuids.add(uuid);
     }
     if (!entry.getString("op").getValue().equals("c")) {
