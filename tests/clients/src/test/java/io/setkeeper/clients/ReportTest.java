@@ -59,6 +59,20 @@ class ReportTest {
   }
 
   @Test
+  void aLongMessageKeepsItsBeginningAndItsEnd() throws IOException {
+    String failed =
+        """
+        <testcase name="itRestores" classname="a.SetIT" time="0">
+          <failure message="setkeeper restore: %s error: no primary"/>
+        </testcase>
+        """;
+
+    assertThat(report(failed.formatted("progress ".repeat(500)), "").out())
+        .containsSubsequence("setkeeper restore: progress", "[...]", "progress error: no primary\n")
+        .hasSizeLessThan(1_200);
+  }
+
+  @Test
   void aSkippedTestFailsTheRunAndIsNamedWithItsNeed() throws IOException {
     Run run = report(PASSED + SKIPPED, "# a.SetIT is only a comment\n");
 
