@@ -18,6 +18,13 @@ final class Replay implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final Duration POLL = Duration.ofMillis(25);
 
+  /**
+   * The scenarios that keep the recorded election timeout. One requests an election before it is
+   * over. In the other, a write needs the last secondary, and a busy machine can delay its
+   * heartbeat by more than the shorter timeout.
+   */
+  private static final Set<String> PATIENT = Set.of("initiate_three_and_step_up", "quiesce");
+
   private final Recording recording;
   private final Lab lab;
   private final List<Excuse> excuses;
@@ -90,7 +97,7 @@ final class Replay implements AutoCloseable {
               "replSetInitiate",
               Translation.withTimes(
                   Get.document(command, "replSetInitiate"),
-                  recording.scenario().endsWith("step_up")));
+                  PATIENT.contains(recording.scenario())));
       case "replSetReconfig" -> {
         Document config = Get.document(command, "replSetReconfig");
         command.put(

@@ -45,8 +45,7 @@ final class Translation {
   /**
    * Adds this machine's times to a first config. An empty config is not changed.
    *
-   * @param patient whether to keep the recorded election timeout, for scenarios that request an
-   *     election before it is over
+   * @param patient whether to keep the recorded election timeout
    */
   static Document withTimes(Document config, boolean patient) {
     if (config.isEmpty() || config.containsKey("settings")) {
