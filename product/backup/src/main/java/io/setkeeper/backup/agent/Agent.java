@@ -7,7 +7,6 @@ import io.setkeeper.backup.log.RecentOplog;
 import io.setkeeper.backup.mongod.StorageOptions;
 import io.setkeeper.backup.mongod.Versions;
 import io.setkeeper.core.backup.RestoreTestPod;
-import io.setkeeper.core.backup.SetShutdown;
 import io.setkeeper.core.backup.SnapshotAnswer;
 import io.setkeeper.core.backup.SnapshotRequest;
 import io.setkeeper.core.state.HostPort;
@@ -19,11 +18,9 @@ import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.mongodb.connection.MongodAddress;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.BackupSettings;
-import io.setkeeper.repository.history.Backups;
 import io.setkeeper.repository.history.Schedule;
 import io.setkeeper.repository.restic.Repository;
 import io.setkeeper.repository.restic.StoredFiles;
-import io.setkeeper.system.Poll;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
@@ -31,11 +28,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.time.ZoneId;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -55,43 +50,41 @@ public record Agent(BackupSettings settings, Path work) {
   /** The time for which a command waits until this pod's mongod can be reached. */
   static final Duration CLIENT_TIMEOUT = Duration.ofSeconds(5);
 
-  private interface Part {
-    void run() throws InterruptedException;
-  }
+  private static final TaskThreads THREADS = new SystemThreads();
 
   /**
    * Runs until this thread is interrupted. If it can't begin, it tries again: a pod whose
    * containers end is not ready, and its mongod has nothing to do with this.
    */
   public void run() throws InterruptedException {
-    List<Thread> threads = new ArrayList<>();
-    try {
-      Consumer<Optional<BackupReport>> reports = reports(threads);
-      while (true) {
-        try {
-          makeBackups(reports);
-        } catch (BackupFailure e) {
-          LOG.error("Backups can't start: {}", e.getMessage());
-          new BackupCatalog(reports).cantBegin(String.valueOf(e.getMessage()));
-          Thread.sleep(AFTER_FAILURE);
-        }
-      }
-    } finally {
-      end(threads);
-    }
-  }
-
-  /** Starts to report, if the sidecar listens. */
-  private Consumer<Optional<BackupReport>> reports(List<Thread> threads) {
     Optional<URI> sidecar = settings.sidecar();
     if (sidecar.isEmpty()) {
       LOG.info(
           "The sidecar's HTTP port is disabled, so the backup status appears only in this log");
-      return _ -> {};
+      keepMakingBackups(_ -> {});
+      return;
     }
     SidecarReporter reporter = new SidecarReporter(sidecar.get());
-    threads.add(start("report", reporter::run));
-    return reporter::report;
+    TaskThreads.Task reporting = THREADS.start("report", reporter::run);
+    try {
+      keepMakingBackups(reporter::report);
+    } finally {
+      reporting.interrupt();
+      reporting.join();
+    }
+  }
+
+  private void keepMakingBackups(Consumer<Optional<BackupReport>> reports)
+      throws InterruptedException {
+    while (true) {
+      try {
+        makeBackups(reports);
+      } catch (BackupFailure e) {
+        LOG.error("Backups can't start: {}", e.getMessage());
+        new BackupCatalog(reports).cantBegin(String.valueOf(e.getMessage()));
+        Thread.sleep(AFTER_FAILURE);
+      }
+    }
   }
 
   private void makeBackups(Consumer<Optional<BackupReport>> reports) throws InterruptedException {
@@ -118,15 +111,22 @@ public record Agent(BackupSettings settings, Path work) {
               role::ahead,
               role::others,
               it -> remote(MongodAddress.of(it), settings.access()));
-      BackupStore store = new ResticStore(repository);
-      Archiver archiver =
-          new Archiver(
-              OplogReader.of(source, role, work.resolve("oplog")),
-              role,
-              store,
+      RetentionGuard guard = new RetentionGuard(repository, settings.keep(), false);
+      BackupTasks tasks =
+          new BackupTasks(
+              THREADS,
               catalog,
-              settings.archiveEvery(),
-              Poll.MONOTONIC);
+              new BackupTasks.Surroundings(
+                  role,
+                  OplogReader.of(source, role, work.resolve("oplog")),
+                  new ResticStore(repository),
+                  new ResticStore(repository.withoutLocks()),
+                  guard::load,
+                  () -> StorageOptions.role(mongod).isPresent(),
+                  this::askSidecar,
+                  work.resolve("failed-copies")),
+              new BackupTasks.Policy(schedule, settings.archiveEvery(), settings.keep()));
+      Archiver archiver = tasks.archiver();
       RestoreVerifier verifier =
           new RestoreVerifier(
               settings.program(),
@@ -142,48 +142,13 @@ public record Agent(BackupSettings settings, Path work) {
           settings.hasRestoreTest()
               ? List.of(snapshots, copying)
               : List.of(snapshots, new DirectUploadMethod(settings.data(), copied), copying);
-      BooleanSupplier isSharded = () -> StorageOptions.role(mongod).isPresent();
-      LossWatch losses =
-          new LossWatch(
-              new ResticStore(repository.withoutLocks()),
-              catalog,
-              settings.keep(),
-              isSharded,
-              () -> role.set().isPresent(),
-              this::askSidecar,
-              archiver::reopen,
-              InstantSource.system());
-      Retries retries = new Retries(schedule.every(), work.resolve("failed-copies"));
-      RetentionGuard guard = new RetentionGuard(repository, settings.keep(), false);
-      RetentionTask retention =
-          new RetentionTask(
-              settings.keep(),
-              guard::load,
-              schedule.zone(),
-              store,
-              catalog,
-              retries::isUnfinished,
-              isSharded,
-              losses::beforeDeletion,
-              InstantSource.system());
-      BaseBackupScheduler copier =
-          new BaseBackupScheduler(
-              new LocalMember(
-                  settings, mongod, role, repository, catalog, archiver, retries, methods),
-              role,
-              archiver::active,
-              catalog,
-              schedule,
-              retries,
-              retention,
-              InstantSource.system());
-      List<Thread> threads = new ArrayList<>();
       RepositoryFollower follower = new RepositoryFollower(settings, mongod, catalog, work);
-      List<Thread> archiving =
-          List.of(start("role", () -> watch(mongods, role)), start("archive", archiver::run));
+      tasks.start(
+          () -> watch(mongods, role),
+          new LocalMember(
+              settings, mongod, role, repository, catalog, archiver, tasks.retries(), methods));
       try {
-        threads.add(start("members", foreign::run));
-        threads.add(start("copy", copier::run));
+        tasks.add("members", foreign::run);
         ManifestArchiver describer =
             new ManifestArchiver(
                 settings,
@@ -192,24 +157,22 @@ public record Agent(BackupSettings settings, Path work) {
                 archiver::active,
                 catalog,
                 work.resolve("description"));
-        threads.add(start("describe", describer::run));
+        tasks.add("describe", describer::run);
         RecentOplog recent = new RecentOplog(mongod, role::set, archiver::hurry);
-        threads.add(start("log", new LogServer(settings, work.resolve("restic"), recent)::run));
+        tasks.add("log", new LogServer(settings, work.resolve("restic"), recent)::run);
         TopologyWriter topology =
             new TopologyWriter(
                 settings, mongod, repository, catalog, follower::cluster, work.resolve("topology"));
-        threads.add(start("topology", () -> topology.run(archiver::active)));
+        tasks.add("topology", () -> topology.run(archiver::active));
         IntegrityTask integrity =
             new IntegrityTask(
                 repository, catalog, BackupCatalog.Maintenance.INTEGRITY, catalog::hasIntegrity);
-        threads.add(
-            start("integrity", () -> integrity.run(() -> archiver.active().isPresent(), mongod)));
-        threads.add(start("second", () -> follower.run(role::duty)));
+        tasks.add("integrity", () -> integrity.run(() -> archiver.active().isPresent(), mongod));
+        tasks.add("second", () -> follower.run(role::duty));
         follower
             .integrityTask()
-            .ifPresent(it ->
-                threads.add(start("second-integrity", () -> it.run(follower::hasBackups, mongod))));
-        threads.add(start("losses", losses::run));
+            .ifPresent(
+                it -> tasks.add("second-integrity", () -> it.run(follower::hasBackups, mongod)));
         RetentionWatch retentions =
             new RetentionWatch(
                 guard,
@@ -217,9 +180,9 @@ public record Agent(BackupSettings settings, Path work) {
                 catalog,
                 archiver::active,
                 () -> askSidecar(SidecarPaths.ACKNOWLEDGED_LOSS, ""));
-        threads.add(start("retention", retentions::run));
-        DataWatch data = new DataWatch(new StoredFiles(repository), catalog, losses);
-        threads.add(start("data", () -> data.run(mongod)));
+        tasks.add("retention", retentions::run);
+        DataWatch data = new DataWatch(new StoredFiles(repository), catalog, tasks.losses());
+        tasks.add("data", () -> data.run(mongod));
         if (settings.hasRestoreTestJob()) {
           RestoreTestWatch tests =
               new RestoreTestWatch(
@@ -227,25 +190,12 @@ public record Agent(BackupSettings settings, Path work) {
                   catalog,
                   () -> RestoreTestPod.parse(askSidecar(SidecarPaths.RESTORE_TEST, "")),
                   InstantSource.system());
-          threads.add(start("tests", tests::run));
+          tasks.add("tests", tests::run);
         }
-        threads.add(start("sweep", snapshots::sweep));
+        tasks.add("sweep", snapshots::sweep);
         new CountDownLatch(1).await();
       } finally {
-        // A base backup must unlock the member now. Archiving continues during the preStop hook.
-        threads.forEach(Thread::interrupt);
-        Termination termination = new Termination(settings, mongod, repository, work);
-        Optional<SetShutdown> shutdown = termination.awaitNotice();
-        Backups known = archiver.active().isPresent() ? catalog.backups() : Backups.NONE;
-        archiving.forEach(Thread::interrupt);
-        if (shutdown.isPresent()) {
-          termination.archive(shutdown.get(), mongods, known, foreign);
-        }
-        join(threads);
-        join(archiving);
-        if (shutdown.isPresent()) {
-          follower.finish();
-        }
+        tasks.stop(new Termination(settings, mongod, mongods, foreign, repository, follower, work));
       }
     }
   }
@@ -293,33 +243,6 @@ public record Agent(BackupSettings settings, Path work) {
       role.refresh();
       Thread.sleep(REFRESH);
     }
-  }
-
-  private static void end(List<Thread> threads) throws InterruptedException {
-    threads.forEach(Thread::interrupt);
-    join(threads);
-  }
-
-  private static void join(List<Thread> threads) throws InterruptedException {
-    for (Thread thread : threads) {
-      thread.join();
-    }
-  }
-
-  private static Thread start(String name, Part part) {
-    return Thread.ofVirtual()
-        .name(name)
-        .start(() -> {
-          while (!Thread.currentThread().isInterrupted()) {
-            try {
-              part.run();
-            } catch (InterruptedException ended) {
-              Thread.currentThread().interrupt();
-            } catch (RuntimeException e) {
-              LOG.error("Unexpected error, trying again", e);
-            }
-          }
-        });
   }
 
   /**

@@ -77,10 +77,10 @@ final class Archiver {
   }
 
   /** Archives whenever that is this process's duty, until it is interrupted. */
-  void run() throws InterruptedException {
+  void run(TaskThreads threads) throws InterruptedException {
     try {
       while (true) {
-        Thread.sleep(step());
+        threads.sleep(step());
       }
     } finally {
       end();
@@ -88,7 +88,7 @@ final class Archiver {
   }
 
   /** Does what is due, and returns the pause until the next step. */
-  Duration step() throws InterruptedException {
+  private Duration step() throws InterruptedException {
     try {
       follow(role.duty());
       return PAUSE;

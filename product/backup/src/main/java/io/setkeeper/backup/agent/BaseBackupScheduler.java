@@ -75,16 +75,16 @@ final class BaseBackupScheduler {
   }
 
   /** Runs until it is interrupted. After an unexpected error, it is called again. */
-  void run() throws InterruptedException {
+  void run(TaskThreads threads) throws InterruptedException {
     pausedUntil = endOfFirstPause();
     while (true) {
-      Thread.sleep(PAUSE);
+      threads.sleep(PAUSE);
       step();
     }
   }
 
   /** Takes a base backup if one is due, and that is this process's duty. */
-  void step() throws InterruptedException {
+  private void step() throws InterruptedException {
     // A base backup that is older than the archive could not be brought to a later time.
     Optional<String> set = archived.get().filter(it -> role.duty().equals(Optional.of(it)));
     if (set.isEmpty()) {

@@ -18,6 +18,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.locks.Lock;
 import java.util.function.BinaryOperator;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -57,6 +58,7 @@ final class LossWatch {
   private final BinaryOperator<String> sidecar;
   private final Runnable reopen;
   private final InstantSource clock;
+  private final Lock lock;
   private final UnsettledBackups unsettled = new UnsettledBackups();
 
   /** The catalog's term for which the checkpoint was loaded. */
@@ -84,6 +86,7 @@ final class LossWatch {
    * @param knowsDuty false while this pod's mongod is silent
    * @param sidecar posts a text to a path. The answer is empty if no sidecar knows the path
    * @param reopen has the repository read again, and created if the catalog is empty
+   * @param lock guards the state of the watch, which several tasks use
    */
   LossWatch(
       BackupStore store,
@@ -93,7 +96,8 @@ final class LossWatch {
       BooleanSupplier knowsDuty,
       BinaryOperator<String> sidecar,
       Runnable reopen,
-      InstantSource clock) {
+      InstantSource clock,
+      Lock lock) {
     this.store = store;
     this.catalog = catalog;
     this.kept = kept;
@@ -102,17 +106,27 @@ final class LossWatch {
     this.sidecar = sidecar;
     this.reopen = reopen;
     this.clock = clock;
+    this.lock = lock;
   }
 
   /** Watches while this process reports on the backups, until it is interrupted. */
-  void run() throws InterruptedException {
+  void run(TaskThreads threads) throws InterruptedException {
     while (true) {
-      Thread.sleep(PAUSE);
+      threads.sleep(PAUSE);
       step();
     }
   }
 
-  synchronized void step() throws InterruptedException {
+  void step() throws InterruptedException {
+    lock.lock();
+    try {
+      watch();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void watch() throws InterruptedException {
     if (!catalog.isOnDuty()) {
       term = -1;
       wasSilent = false;
@@ -150,7 +164,7 @@ final class LossWatch {
     }
   }
 
-  private void attempt(RetentionTask.Work work) throws InterruptedException {
+  private void attempt(TaskThreads.Work work) throws InterruptedException {
     try {
       work.run();
     } catch (BackupFailure | MongoException e) {
@@ -294,32 +308,47 @@ final class LossWatch {
    * @param before the catalog's content before the listing started
    * @throws BackupFailure if the listing would hide a loss, or the checkpoint can't be stored
    */
-  synchronized void beforeDeletion(Backups before, Backups listed) {
-    takeOver();
-    Backups known = catalog.backups();
-    if (inherited.isPresent()
-        || missing(expected(known.union(listed)), listed.union(known.without(before.ids())))
-            .isPresent()) {
-      throw new BackupFailure("the repository lacks backups that it had before");
+  void beforeDeletion(Backups before, Backups listed) {
+    lock.lock();
+    try {
+      takeOver();
+      Backups known = catalog.backups();
+      if (inherited.isPresent()
+          || missing(expected(known.union(listed)), listed.union(known.without(before.ids())))
+              .isPresent()) {
+        throw new BackupFailure("the repository lacks backups that it had before");
+      }
+      catalog.refresh(before, listed);
+      storeCheckpoint();
+    } finally {
+      lock.unlock();
     }
-    catalog.refresh(before, listed);
-    storeCheckpoint();
   }
 
   /** Reports that data files are missing, before it is known which backups need them. */
-  synchronized void lacksData() {
-    if (catalog.loss().filter(it -> !it.isTraced()).isEmpty()) {
-      add(new BackupLoss(clock.instant(), List.of(DATA), List.of(), false));
+  void lacksData() {
+    lock.lock();
+    try {
+      if (catalog.loss().filter(it -> !it.isTraced()).isEmpty()) {
+        add(new BackupLoss(clock.instant(), List.of(DATA), List.of(), false));
+      }
+    } finally {
+      lock.unlock();
     }
   }
 
   /** Reports the times that were lost with the data files. No listed snapshot lacks data now. */
-  synchronized void hasAllData() throws InterruptedException {
-    if (catalog.loss().filter(it -> !it.isTraced()).isPresent()) {
-      List<String> ids = catalog.backups().ids();
-      settle(DATA, ids, store.listStrictly());
-      catalog.hasLoss(
-          catalog.loss().map(it -> new BackupLoss(it.noticed(), it.what(), it.times(), true)));
+  void hasAllData() throws InterruptedException {
+    lock.lock();
+    try {
+      if (catalog.loss().filter(it -> !it.isTraced()).isPresent()) {
+        List<String> ids = catalog.backups().ids();
+        settle(DATA, ids, store.listStrictly());
+        catalog.hasLoss(
+            catalog.loss().map(it -> new BackupLoss(it.noticed(), it.what(), it.times(), true)));
+      }
+    } finally {
+      lock.unlock();
     }
   }
 }

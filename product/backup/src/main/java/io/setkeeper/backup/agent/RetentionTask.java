@@ -133,12 +133,8 @@ final class RetentionTask {
     nextRound = hasUnusedData ? clock.instant().plus(BETWEEN_ROUNDS) : Instant.MAX;
   }
 
-  interface Work {
-    void run() throws InterruptedException;
-  }
-
   /** Returns whether the work has succeeded. */
-  private boolean maintain(Maintenance task, Work work) throws InterruptedException {
+  private boolean maintain(Maintenance task, TaskThreads.Work work) throws InterruptedException {
     try {
       work.run();
       catalog.succeeded(task);

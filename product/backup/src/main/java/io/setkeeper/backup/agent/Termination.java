@@ -31,12 +31,20 @@ import org.slf4j.event.Level;
  *
  * @param work the work directory
  */
-record Termination(BackupSettings settings, MongoClient mongod, Repository repository, Path work) {
+record Termination(
+    BackupSettings settings,
+    MongoClient mongod,
+    Mongods mongods,
+    ForeignMembers foreign,
+    Repository repository,
+    RepositoryFollower follower,
+    Path work)
+    implements BackupTasks.Shutdown {
   private static final Logger LOG = LoggerFactory.getLogger(Termination.class);
   private static final Duration PAUSE = Duration.ofMillis(100);
 
-  /** Waits until it is known whether the whole set is shutting down; empty if it is not. */
-  Optional<SetShutdown> awaitNotice() throws InterruptedException {
+  @Override
+  public Optional<SetShutdown> awaitNotice() throws InterruptedException {
     try {
       Path file = work.resolve(SetShutdown.FILE);
       if (Files.exists(file)) {
@@ -53,17 +61,12 @@ record Termination(BackupSettings settings, MongoClient mongod, Repository repos
     }
   }
 
-  /**
-   * Archives the end of the oplog, and reports the result.
-   *
-   * @param known what this process knows of the repository
-   */
-  void archive(SetShutdown shutdown, Mongods mongods, Backups known, ForeignMembers foreign)
-      throws InterruptedException {
+  @Override
+  public void archive(SetShutdown shutdown, Backups known) throws InterruptedException {
     LOG.info(
         "The replica set is shutting down: stopping writes, and archiving the rest of the oplog");
     FinalArchiveResult result =
-        switch (ownMongod(mongods)) {
+        switch (ownMongod()) {
           case Mongod.InSet in -> {
             FinalArchive archive =
                 new FinalArchive(
@@ -99,8 +102,13 @@ record Termination(BackupSettings settings, MongoClient mongod, Repository repos
     }
   }
 
+  @Override
+  public void finishSecondRepository() throws InterruptedException {
+    follower.finish();
+  }
+
   /** A busy mongod may miss the timeout of one probe. */
-  private Mongod ownMongod(Mongods mongods) throws InterruptedException {
+  private Mongod ownMongod() throws InterruptedException {
     Poll poll = Poll.of(PAUSE, Agent.CLIENT_TIMEOUT);
     Mongod own = mongods.ask(settings.mongod());
     while (own instanceof Mongod.Unknown unknown && !unknown.refused() && poll.pause()) {
@@ -112,9 +120,9 @@ record Termination(BackupSettings settings, MongoClient mongod, Repository repos
   private WriteStop.Result stopWrites(SetShutdown shutdown, Mongod.InSet member)
       throws InterruptedException {
     Map<HostPort, String> others = otherPods(shutdown, member);
-    try (Mongods mongods =
+    try (Mongods members =
         new Mongods(settings.access(), it -> others.getOrDefault(it, ownName(member)), () -> {})) {
-      return new WriteStop(mongods, settings.mongod(), others.keySet(), member.config()).run();
+      return new WriteStop(members, settings.mongod(), others.keySet(), member.config()).run();
     }
   }
 

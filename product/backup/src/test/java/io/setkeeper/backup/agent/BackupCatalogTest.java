@@ -25,6 +25,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,7 +62,8 @@ class BackupCatalogTest {
             () -> false,
             (path, _) -> fail("It asked for " + path),
             () -> {},
-            Instant::now)
+            Instant::now,
+            new ReentrantLock())
         .step();
 
     assertThat(reported).isEqualTo(before);

@@ -82,6 +82,7 @@ final class BackupSimulation {
   private final SimulatedBucket bucket;
   private final List<SimulatedProcess> processes = new ArrayList<>();
   private final Set<Integer> silent = new HashSet<>();
+  private final Set<Integer> restarting = new HashSet<>();
   private final Set<Integer> down = new HashSet<>();
   private final Set<Integer> everChosen = new HashSet<>();
   private Optional<Violation> violation = Optional.empty();
@@ -195,12 +196,29 @@ final class BackupSimulation {
     }
   }
 
+  /** Half of the restarts are graceful. */
   private void restart(List<Integer> pods) {
-    List<Integer> stopped = pods.stream().filter(down::add).toList();
-    stopped.forEach(it -> processes.get(it).kill());
+    List<Integer> stopped = pods.stream().filter(restarting::add).toList();
+    boolean isGraceful = random.nextBoolean();
+    for (int pod : stopped) {
+      time.start(() -> isRunning, () -> stop(pod, isGraceful, pods.size() == PODS));
+    }
+    while (!down.containsAll(stopped)) {
+      time.sleep(Duration.ofSeconds(1));
+    }
     time.sleep(upTo(Duration.ofMinutes(1)));
     stopped.forEach(it -> processes.set(it, start(it)));
     stopped.forEach(down::remove);
+    stopped.forEach(restarting::remove);
+  }
+
+  private void stop(int pod, boolean isGraceful, boolean withWholeSet) throws InterruptedException {
+    if (isGraceful) {
+      processes.get(pod).terminate(withWholeSet);
+    } else {
+      processes.get(pod).kill();
+    }
+    down.add(pod);
   }
 
   private void watch(Duration length) {

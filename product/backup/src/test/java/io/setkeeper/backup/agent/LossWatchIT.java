@@ -30,6 +30,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -81,7 +82,8 @@ class LossWatchIT {
               () -> true,
               LossWatchIT.this::sidecar,
               () -> reopened++,
-              () -> now);
+              () -> now,
+              new ReentrantLock());
       catalog.begin(listed, Optional.of("rs"));
       watch.step();
     }

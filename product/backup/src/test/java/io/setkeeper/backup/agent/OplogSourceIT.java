@@ -396,7 +396,7 @@ class OplogSourceIT {
 
   private static void archive(Archiver archiver) {
     try {
-      archiver.run();
+      archiver.run(new SystemThreads());
     } catch (InterruptedException ended) {
       Thread.currentThread().interrupt();
     }

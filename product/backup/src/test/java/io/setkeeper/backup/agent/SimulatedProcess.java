@@ -4,6 +4,7 @@ import io.setkeeper.backup.agent.BackupSimulation.Mutant;
 import io.setkeeper.backup.oplog.Spool;
 import io.setkeeper.core.backup.ArchiveInterval;
 import io.setkeeper.core.backup.Retention;
+import io.setkeeper.core.backup.SetShutdown;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.mongodb.backup.BackupReport;
@@ -17,15 +18,17 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
- * One run of a pod's backup process. Its tasks are the product's, and its mongod writes one oplog
- * entry each second.
+ * One run of a pod's backup process. Its {@link BackupTasks} are the product's, and its mongod
+ * writes one oplog entry each second.
  */
-final class SimulatedProcess implements Duty, BaseBackupSource {
+final class SimulatedProcess implements Duty, BaseBackupSource, BackupTasks.Shutdown {
   private static final String SET = "rs";
   private static final Duration TICK = Duration.ofSeconds(5);
+  private static final Duration PRE_STOP = Duration.ofSeconds(30);
   private static final Duration OPLOG_WINDOW = Duration.ofMinutes(6);
   private static final Schedule SCHEDULE = new Schedule(Duration.ofMinutes(10), ZoneOffset.UTC);
 
@@ -33,95 +36,60 @@ final class SimulatedProcess implements Duty, BaseBackupSource {
   private final int ordinal;
   private final VirtualTime time;
   private final BackupCatalog catalog;
-  private final Archiver archiver;
-  private final Retries retries;
-  private final LossWatch losses;
+  private final SimulatedThreads threads;
+  private final BackupTasks tasks;
   private Optional<BackupReport> report = Optional.empty();
   private Optional<Feed> feed = Optional.empty();
-  private boolean isAlive = true;
+  private Optional<SetShutdown> notice = Optional.empty();
   private boolean hasDuty;
   private boolean isSilent;
-
-  /** The monitor of the {@link LossWatch}, at which a thread must not block here. */
-  private boolean isWatching;
 
   SimulatedProcess(BackupSimulation world, int ordinal, Retention kept, Path failures) {
     this.world = world;
     this.ordinal = ordinal;
     time = world.time();
-    BackupStore store = world.bucket();
+    // Idle steps are rarer than in production, where they would take most of a run's time.
+    threads = new SimulatedThreads(time, () -> world.upTo(TICK).plus(TICK.dividedBy(2)));
     catalog = new BackupCatalog(it -> report = it, Optional.of(kept.period()));
-    archiver = new Archiver(this::open, this, store, catalog, ArchiveInterval.DEFAULT, time);
-    retries = new Retries(SCHEDULE.every(), failures);
-    losses =
-        new LossWatch(
-            store,
-            catalog,
-            kept,
-            () -> false,
-            () -> set().isPresent(),
-            (path, text) -> world.sidecar(ordinal, path, text),
-            archiver::reopen,
-            time);
     Retention applied = world.has(Mutant.DELETES_TOO_EARLY) ? new Retention(TICK, 0, 0, 0) : kept;
-    RetentionTask retention =
-        new RetentionTask(
-            applied,
-            (_, _) -> applied,
-            SCHEDULE.zone(),
-            store,
+    BackupStore store = world.bucket();
+    tasks =
+        new BackupTasks(
+            threads,
             catalog,
-            retries::isUnfinished,
-            () -> false,
-            this::beforeDeletion,
-            time);
-    BaseBackupScheduler scheduler =
-        new BaseBackupScheduler(
-            this, this, archiver::active, catalog, SCHEDULE, retries, retention, time);
-    repeat(this::observe);
-    repeat(() -> time.sleep(archiver.step()));
-    repeat(scheduler::step);
-    repeat(() -> {
-      enterWatch();
-      losses.step();
-      isWatching = false;
-    });
+            new BackupTasks.Surroundings(
+                this,
+                this::open,
+                store,
+                store,
+                (_, _) -> applied,
+                () -> false,
+                this::askSidecar,
+                failures),
+            new BackupTasks.Policy(SCHEDULE, ArchiveInterval.DEFAULT, applied));
+    tasks.start(this::watchDuty, this);
   }
 
-  /** Idle steps are rarer than in production, where they would take most of a run's time. */
-  private void repeat(VirtualTime.Work step) {
-    time.start(
-        () -> isAlive,
-        () -> {
-          while (true) {
-            time.sleep(world.upTo(TICK).plus(TICK.dividedBy(2)));
-            step.run();
-          }
-        });
-  }
-
-  private void enterWatch() {
-    while (isWatching) {
-      time.sleep(Duration.ofMillis(500));
+  private String askSidecar(String path, String text) {
+    // The task of the base backups stores a checkpoint only before a deletion.
+    if (world.has(Mutant.DELETES_WITHOUT_A_CHECKPOINT)
+        && !text.isEmpty()
+        && threads.isCurrent("copy")) {
+      return text;
     }
-    isWatching = true;
+    return world.sidecar(ordinal, path, text);
   }
 
-  private void beforeDeletion(Backups before, Backups listed) {
-    if (world.has(Mutant.DELETES_WITHOUT_A_CHECKPOINT)) {
-      catalog.refresh(before, listed);
-      return;
-    }
-    enterWatch();
-    try {
-      losses.beforeDeletion(before, listed);
-    } finally {
-      isWatching = false;
-    }
+  /** SIGTERM. Returns when the process has exited. */
+  void terminate(boolean withWholeSet) throws InterruptedException {
+    notice = withWholeSet ? Optional.of(new SetShutdown(Map.of())) : Optional.empty();
+    tasks.stop(this);
+    report = Optional.empty();
   }
 
+  /** SIGKILL. */
   void kill() {
-    isAlive = false;
+    threads.kill();
     report = Optional.empty();
   }
 
@@ -131,10 +99,44 @@ final class SimulatedProcess implements Duty, BaseBackupSource {
   }
 
   /** A mongod that does not answer leaves the duty as it was. */
-  private void observe() {
-    isSilent = world.isSilent(ordinal);
-    hasDuty = isSilent ? hasDuty : world.isChosen(ordinal);
-    feed.ifPresent(Feed::read);
+  private void watchDuty() {
+    while (true) {
+      threads.sleep(TICK.dividedBy(2));
+      isSilent = world.isSilent(ordinal);
+      hasDuty = isSilent ? hasDuty : world.isChosen(ordinal);
+      feed.ifPresent(Feed::read);
+    }
+  }
+
+  @Override
+  public Optional<SetShutdown> awaitNotice() {
+    time.sleep(world.upTo(PRE_STOP));
+    return notice;
+  }
+
+  /** As a {@link FinalArchive}, it continues where the repository ends. */
+  @Override
+  public void archive(SetShutdown shutdown, Backups known) {
+    try {
+      Backups backups = world.bucket().list();
+      Optional<OpTime> from = backups.newest(SET).map(backups::reach);
+      long oldest = applied().seconds() - OPLOG_WINDOW.toSeconds();
+      if (from.isPresent()
+          && from.get().seconds() >= oldest
+          && from.get().compareTo(applied()) < 0) {
+        var _ =
+            world
+                .bucket()
+                .save(SET, new Spool.Ready(Path.of(""), from.get(), applied(), ReplayWork.NONE));
+      }
+    } catch (BackupFailure _) {
+      // The next process continues the archive.
+    }
+  }
+
+  @Override
+  public void finishSecondRepository() {
+    // There is none.
   }
 
   @Override
@@ -185,18 +187,18 @@ final class SimulatedProcess implements Duty, BaseBackupSource {
   @Override
   public void copy(String set, String why) throws InterruptedException {
     catalog.hasStep("Copying");
-    retries.locks();
+    tasks.retries().locks();
     OpTime at = applied();
     time.sleep(world.upTo(Duration.ofSeconds(10)));
     if (!world.isChosen(ordinal) || world.isSilent(ordinal)) {
-      retries.interrupted();
+      tasks.retries().interrupted();
       throw BackupFailure.postponed("mongod was unlocked");
     }
     time.sleep(world.upTo(Duration.ofSeconds(40)));
     boolean isCovered = catalog.backups().restoreTestOf(new BaseBackup("", set, at)).isPresent();
     BaseBackup copy = world.bucket().save(set, at);
     catalog.add(copy);
-    archiver.hurry(entry(at.seconds() + 1));
+    tasks.archiver().hurry(entry(at.seconds() + 1));
     time.sleep(world.upTo(Duration.ofSeconds(90)));
     if (isCovered && world.failsToOpen()) {
       catalog.discard(copy);

@@ -18,10 +18,6 @@ final class VirtualTime implements InstantSource {
   private static final Comparator<Wake> ORDER =
       Comparator.comparing(Wake::at).thenComparingLong(Wake::number);
 
-  interface Work {
-    void run() throws InterruptedException;
-  }
-
   private record Task(Semaphore turn, BooleanSupplier isAlive) {}
 
   private record Wake(Instant at, long number, Task task) {}
@@ -53,7 +49,7 @@ final class VirtualTime implements InstantSource {
   }
 
   /** Starts a task, which ends in its next sleep once it is no longer alive. */
-  void start(BooleanSupplier isAlive, Work work) {
+  void start(BooleanSupplier isAlive, TaskThreads.Work work) {
     Task task = new Task(new Semaphore(0), isAlive);
     sleeping.add(new Wake(now, wakes++, task));
     Thread.startVirtualThread(() -> {
