@@ -3,6 +3,7 @@ package io.setkeeper.engine;
 import io.setkeeper.core.join.Situation;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.core.quorum.FaultTolerance;
 import io.setkeeper.core.quorum.MemberNames;
 import io.setkeeper.core.state.Member;
 import io.setkeeper.core.state.ReplicaSetConfig;
@@ -35,7 +36,7 @@ public final class SideEffects {
   public static List<StepReason> ofRestarts(List<ObservedSet> sets) {
     List<StepReason> notes = new ArrayList<>();
     for (ObservedSet set : sets) {
-      if (set.primary().filter(it -> needsEveryCurrentVoter(it.config())).isPresent()) {
+      if (set.primary().filter(it -> delaysMajorityWrites(it.config())).isPresent()) {
         notes.add(set.about(SideEffectReason.MAJORITY_WRITES_WAIT.with()));
       }
       forgottenRetention(set.statefulSet()).map(set::about).ifPresent(notes::add);
@@ -44,10 +45,8 @@ public final class SideEffects {
   }
 
   /** {@link RollOutChecks} warns of one or two voters. */
-  private static boolean needsEveryCurrentVoter(ReplicaSetConfig config) {
-    long current =
-        config.voters().stream().filter(it -> !it.arbiterOnly() && it.delaySecs() == 0).count();
-    return config.voters().size() > 2 && current <= config.majority();
+  private static boolean delaysMajorityWrites(ReplicaSetConfig config) {
+    return config.voters().size() > 2 && FaultTolerance.needsEveryCurrentVoter(config);
   }
 
   private static Optional<StepReason> forgottenRetention(JsonNode statefulSet) {

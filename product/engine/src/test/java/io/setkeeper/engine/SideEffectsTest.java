@@ -165,6 +165,15 @@ class SideEffectsTest {
   }
 
   @Test
+  void aSetWithOneElectableMemberIsNotToldOfAnArbiter() {
+    set.members = FakeSet.voters(3);
+    changeMember(1, it -> it.withPriority(0));
+    changeMember(2, it -> it.withPriority(0));
+
+    assertThat(SideEffects.ofRestarts(List.of(set.read()))).isEmpty();
+  }
+
+  @Test
   void aDelayedMemberLosesItsPastDataWithItsVolumeAndNeedsTheOplogOfAnother() {
     delayLastMember();
     StepReason lost = SideEffectReason.PAST_DATA_LOST.with("db-3", HOUR);

@@ -38,6 +38,14 @@ public record FaultTolerance(
         : Optional.empty();
   }
 
+  /**
+   * Whether majority writes wait while any voter with current data is unavailable. If they don't,
+   * {@link #failures} can still be 0, because only one member can be elected.
+   */
+  public static boolean needsEveryCurrentVoter(ReplicaSetConfig config) {
+    return SinglePoint.spareAcknowledgements(config, config.voters()) <= 0;
+  }
+
   /** Whether it has a single point of failure that another placement of its members removes. */
   public boolean needsSpreading() {
     return failures > 0 && !points.isEmpty();

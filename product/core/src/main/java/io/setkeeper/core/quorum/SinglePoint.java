@@ -97,6 +97,17 @@ public record SinglePoint(
     return all.writesWithout(List.of()) ? all.fatal(config.voters()) - 1 : 0;
   }
 
+  /**
+   * How many more of these voters acknowledge a majority write than it needs. It needs a majority
+   * of the votes, or all voters with data if they are fewer (manual: write concern, calculating
+   * majority). A delayed voter acknowledges it too late.
+   */
+  static long spareAcknowledgements(ReplicaSetConfig config, List<Member> voters) {
+    long withData = config.voters().stream().filter(it -> !it.arbiterOnly()).count();
+    long current = voters.stream().filter(it -> !it.arbiterOnly() && it.delaySecs() == 0).count();
+    return current - Math.min(config.majority(), withData);
+  }
+
   /** The pods of the voters whose zones are not known. */
   public static List<String> withoutZone(Snapshot snapshot) {
     return snapshot.ownMongod() instanceof Mongod.InSet in
@@ -148,22 +159,12 @@ public record SinglePoint(
     }
 
     private boolean electsWithout(List<Member> lost) {
-      return without(lost).count() >= majority() && without(lost).anyMatch(it -> it.priority() > 0);
+      return without(lost).count() >= config.majority()
+          && without(lost).anyMatch(it -> it.priority() > 0);
     }
 
-    /**
-     * A majority write needs a majority of the votes, or all voters with data if they are fewer
-     * (manual: write concern, calculating majority). A delayed voter acknowledges it too late.
-     */
     private boolean writesWithout(List<Member> lost) {
-      long withData = config.voters().stream().filter(it -> !it.arbiterOnly()).count();
-      return electsWithout(lost)
-          && without(lost).filter(it -> !it.arbiterOnly() && it.delaySecs() == 0).count()
-              >= Math.min(majority(), withData);
-    }
-
-    private int majority() {
-      return ReplicaSetConfig.majorityOf(config.voters().size());
+      return electsWithout(lost) && spareAcknowledgements(config, without(lost).toList()) >= 0;
     }
 
     private Stream<Member> without(List<Member> lost) {
