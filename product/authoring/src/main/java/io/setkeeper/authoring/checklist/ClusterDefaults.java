@@ -25,7 +25,10 @@ import tools.jackson.databind.JsonNode;
  * @param decisions each as the option that has the same effect, with its reason
  */
 public record ClusterDefaults(NewSet set, List<Source> files, List<String> decisions) {
-  private static final int GROWTH = 5;
+  /** A pod without a node selector or a toleration. */
+  private static final JsonNode ANY_POD = Json.object();
+
+  private static final int GROWTH_FACTOR = 5;
   private static final long GIB = 1L << 30;
 
   /** The set as it was asked for. */
@@ -33,62 +36,66 @@ public record ClusterDefaults(NewSet set, List<Source> files, List<String> decis
     return new ClusterDefaults(set, List.of(), List.of());
   }
 
-  /** Decides them. */
+  /** Decides them. The StorageClass comes first, because the other settings depend on it. */
   public static ClusterDefaults of(NewSet set, ClusterSurvey survey) {
-    Nodes nodes = survey.nodes().orElse(new Nodes(List.of())).accepting(Json.object());
-    ClusterDefaults given = none(set);
-    Optional<String> named = set.options().storageClass();
-    Optional<JsonNode> storageClass =
-        survey
-            .classes()
-            .flatMap(
-                it -> named.isPresent() ? it.find(named) : it.best(nodes).or(() -> it.find(named)));
-    if (storageClass.isEmpty()) {
-      return given.spreading(nodes);
+    Nodes nodes = survey.nodes().orElse(new Nodes(List.of())).accepting(ANY_POD);
+    Optional<JsonNode> found = survey.classes().flatMap(it -> storageClassFor(set, it, nodes));
+    if (found.isEmpty()) {
+      return none(set).decideSpread(nodes);
     }
-    JsonNode chosen = storageClass.get();
-    Nodes reached = nodes.reaching(chosen);
-    return given
-        .storageClass(chosen, survey.classes().orElseThrow(), nodes)
-        .growth(chosen)
-        .spreading(reached)
-        .backupSpace(chosen, reached);
+    JsonNode storageClass = found.get();
+    Nodes reached = nodes.reaching(storageClass);
+    return none(set)
+        .decideStorageClass(storageClass, survey.classes().orElseThrow(), nodes)
+        .decideMaxStorage(storageClass)
+        .decideSpread(reached)
+        .decideBackupVolume(storageClass, reached);
   }
 
-  private ClusterDefaults storageClass(JsonNode chosen, StorageClasses classes, Nodes nodes) {
-    Optional<JsonNode> usual = classes.find(Optional.empty());
-    if (options().storageClass().isPresent() || usual.equals(Optional.of(chosen))) {
+  /** The class that the user has named, or else the best one, or else the default. */
+  private static Optional<JsonNode> storageClassFor(
+      NewSet set, StorageClasses classes, Nodes nodes) {
+    Optional<String> named = set.options().storageClass();
+    if (named.isPresent()) {
+      return classes.find(named);
+    }
+    return classes.best(nodes).or(classes::defaultClass);
+  }
+
+  private ClusterDefaults decideStorageClass(JsonNode chosen, StorageClasses classes, Nodes nodes) {
+    if (options().storageClass().isPresent()
+        || classes.defaultClass().equals(Optional.of(chosen))) {
       return this;
     }
     String name = Json.name(chosen);
-    String why =
-        usual
-            .map(it ->
-                "the default, %s, %s"
-                    .formatted(Json.name(it), classes.fault(it, nodes.zones()).orElseThrow()))
-            .orElse("there is no default StorageClass");
     ModernizeOptions options = options().withStorageClass(Optional.of(name));
+    String why = whyNotTheDefault(classes, nodes);
     if (classes.all().contains(chosen)) {
       return with(options, "--storage-class " + name, why);
     }
-    String text =
+    String manifest =
         "# Other sets may share this class. Creating it needs cluster-wide permissions.\n%s\n"
             .formatted(Yaml.block(chosen));
-    return new ClusterDefaults(set, List.of(new Source("storageclass.yaml", text)), decisions)
-        .with(
-            options,
-            "--storage-class " + name,
-            "%s, so storageclass.yaml adds one for %s"
-                .formatted(why, Json.text(chosen, "provisioner")));
+    why += ", so storageclass.yaml adds one for " + Json.text(chosen, "provisioner");
+    return new ClusterDefaults(set, List.of(new Source("storageclass.yaml", manifest)), decisions)
+        .with(options, "--storage-class " + name, why);
   }
 
-  /** A joining set has no policy of its own until it has taken over. */
-  private ClusterDefaults growth(JsonNode storageClass) {
+  private static String whyNotTheDefault(StorageClasses classes, Nodes nodes) {
+    Optional<JsonNode> defaultClass = classes.defaultClass();
+    if (defaultClass.isEmpty()) {
+      return "there is no default StorageClass";
+    }
+    String fault = classes.fault(defaultClass.get(), nodes.zones()).orElseThrow();
+    return "the default, %s, %s".formatted(Json.name(defaultClass.get()), fault);
+  }
+
+  private ClusterDefaults decideMaxStorage(JsonNode storageClass) {
     MaintenanceOptions given = options().maintenance();
-    if (!StorageClasses.expands(storageClass)
-        || set.join().isPresent()
-        || !given.cronJob().orElse(false)
-        || given.annotations().containsKey(MaintenanceAnnotations.MAX_STORAGE)) {
+    // A joining set has no policy of its own until it has taken over.
+    boolean isMaintained = given.cronJob().orElse(false) && set.join().isEmpty();
+    boolean isSet = given.annotations().containsKey(MaintenanceAnnotations.MAX_STORAGE);
+    if (isSet || !isMaintained || !StorageClasses.expands(storageClass)) {
       return this;
     }
     String size = maxStorage(set.members().storage().bytes());
@@ -101,49 +108,58 @@ public record ClusterDefaults(NewSet set, List<Source> files, List<String> decis
             .formatted(Json.name(storageClass)));
   }
 
-  private ClusterDefaults spreading(Nodes nodes) {
-    int pods =
-        Math.max(set.members().replicas(), set.sharding().map(NewSet.Sharding::routers).orElse(0));
-    return options().spread().isEmpty()
-            && nodes.zones() >= Nodes.ZONES
-            && nodes.roomAcrossZones() >= pods
-        ? with(
-            options().withSpread(Optional.of(Spreading.required)),
-            "--spread required",
-            "there are " + nodes)
-        : this;
+  private ClusterDefaults decideSpread(Nodes nodes) {
+    int routers = set.sharding().map(NewSet.Sharding::routers).orElse(0);
+    int pods = Math.max(set.members().replicas(), routers);
+    boolean hasRoom = nodes.zones() >= Nodes.ZONES && nodes.roomAcrossZones() >= pods;
+    if (options().spread().isPresent() || !hasRoom) {
+      return this;
+    }
+    return with(
+        options().withSpread(Optional.of(Spreading.required)),
+        "--spread required",
+        "there are " + nodes);
   }
 
-  /** Larger sets get such a volume anyway. Nodes that do not exist yet may be small. */
-  private ClusterDefaults backupSpace(JsonNode storageClass, Nodes nodes) {
+  /** Gives a copy of the data its own volume, if it may not fit on a node's disk. */
+  private ClusterDefaults decideBackupVolume(JsonNode storageClass, Nodes nodes) {
     long data = set.members().storage().bytes();
-    Optional<String> lack =
+    boolean isSet = !options().choosesWorkVolume() || options().restoreTestVolume().isPresent();
+    boolean getsOneAnyway = BackupDisk.volumeFor(data).isPresent();
+    if (options().backup().isEmpty()
+        || isSet
+        || getsOneAnyway
+        || StorageClasses.isStatic(storageClass)) {
+      return this;
+    }
+    // Nodes that do not exist yet may be small.
+    Optional<String> why =
         nodes.all().isEmpty()
             ? Optional.of("the size of the nodes' disks is unknown")
             : nodes.lackOfDisk(data);
-    if (lack.isEmpty()
-        || options().backup().isEmpty()
-        || !options().choosesWorkVolume()
-        || options().restoreTestVolume().isPresent()
-        || StorageClasses.isStatic(storageClass)
-        || BackupDisk.volumeFor(data).isPresent()) {
+    if (why.isEmpty()) {
       return this;
     }
-    Optional<Quantity> size = Optional.of(BackupDisk.volumeForCopy(data));
+    Quantity size = BackupDisk.volumeForCopy(data);
     String image = set.members().image();
     if (options().choosesRestoreTestJob(image)) {
       return with(
-          options().withRestoreTestVolume(size), "--restore-test-volume " + size.get(), lack.get());
+          options().withRestoreTestVolume(Optional.of(size)),
+          "--restore-test-volume " + size,
+          why.get());
     }
-    return BackupDisk.needsCopy(!options().disablesRestoreTest(), image)
-        ? with(
-            options().withBackupWorkVolume(size), "--backup-work-volume " + size.get(), lack.get())
-        : this;
+    if (BackupDisk.needsCopy(!options().disablesRestoreTest(), image)) {
+      return with(
+          options().withBackupWorkVolume(Optional.of(size)),
+          "--backup-work-volume " + size,
+          why.get());
+    }
+    return this;
   }
 
   /** The size up to which a volume grows, unless its owner sets another. */
   static String maxStorage(long data) {
-    return Math.max(1, Math.ceilDiv(data, GIB)) * GROWTH + "Gi";
+    return Math.max(1, Math.ceilDiv(data, GIB)) * GROWTH_FACTOR + "Gi";
   }
 
   private ModernizeOptions options() {

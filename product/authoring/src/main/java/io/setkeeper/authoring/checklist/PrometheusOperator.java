@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The Prometheus Operator of a Kubernetes cluster.
@@ -36,50 +38,66 @@ public record PrometheusOperator(
   }
 
   static PrometheusOperator read(Kube kube) {
-    boolean isInstalled =
-        ClusterSurvey.tried(() -> kube.findAt(API)).flatMap(it -> it).stream()
-            .flatMap(it -> Fields.objects(it, "resources").stream())
+    if (!servesPodMonitors(kube)) {
+      return NONE;
+    }
+    Optional<List<JsonNode>> instances = ClusterSurvey.list(kube, API + "/prometheuses");
+    Optional<List<JsonNode>> rules = ClusterSurvey.list(kube, API + "/prometheusrules");
+    return new PrometheusOperator(
+        true, instances, rules.map(all -> all.stream().filter(Monitoring::hasAlerts).toList()));
+  }
+
+  private static boolean servesPodMonitors(Kube kube) {
+    Optional<ObjectNode> group =
+        ClusterSurvey.tried(() -> kube.findAt(API)).orElse(Optional.empty());
+    return group.isPresent()
+        && Fields.objects(group.get(), "resources").stream()
             .anyMatch(it -> Json.text(it, "name").equals("podmonitors"));
-    return isInstalled
-        ? new PrometheusOperator(
-            true,
-            ClusterSurvey.list(kube, API + "/prometheuses"),
-            ClusterSurvey.list(kube, API + "/prometheusrules")
-                .map(all -> all.stream().filter(Monitoring::hasAlerts).toList()))
-        : NONE;
   }
 
-  /** The Prometheus for new objects. One that watches other namespaces is preferred. */
-  private Optional<JsonNode> chosen(Optional<String> namespace) {
+  /** The namespaces in which a Prometheus looks for PodMonitors, the widest first. */
+  private enum Scope {
+    ALL_NAMESPACES,
+    SELECTED_NAMESPACES,
+    OWN_NAMESPACE;
+
+    static Scope of(JsonNode prometheus) {
+      JsonNode selector = Json.at(prometheus, "spec", "podMonitorNamespaceSelector");
+      if (!selector.isObject()) {
+        return OWN_NAMESPACE;
+      }
+      return selector.isEmpty() ? ALL_NAMESPACES : SELECTED_NAMESPACES;
+    }
+  }
+
+  /** The instances that use PodMonitors, the one with the widest scope first. */
+  private Stream<JsonNode> candidates() {
     return instances.orElse(List.of()).stream()
-        .filter(it -> namespace.map(Json.namespace(it)::equals).orElse(true))
         .filter(it -> Json.at(it, "spec", "podMonitorSelector").isObject())
-        .min(
-            Comparator.comparing((JsonNode it) -> {
-              JsonNode watched = Json.at(it, "spec", "podMonitorNamespaceSelector");
-              return !watched.isObject() ? 2 : watched.isEmpty() ? 0 : 1;
-            }));
+        .sorted(Comparator.comparing(Scope::of));
   }
 
-  /** The namespace of that Prometheus. */
+  /** The namespace of the best Prometheus for new objects. */
   public Optional<String> namespace() {
-    return chosen(Optional.empty()).map(Json::namespace);
+    return candidates().findFirst().map(Json::namespace);
   }
 
   /** The labels with which the Prometheus of a namespace selects PodMonitors and alerts. */
   public Map<String, String> labels(String namespace) {
-    Map<String, String> labels = new TreeMap<>();
-    for (JsonNode prometheus : chosen(Optional.of(namespace)).stream().toList()) {
-      for (String selector : List.of("ruleSelector", "podMonitorSelector")) {
-        labels.putAll(Fields.strings(prometheus, "spec", selector, "matchLabels"));
-      }
+    Optional<JsonNode> prometheus =
+        candidates().filter(it -> Json.namespace(it).equals(namespace)).findFirst();
+    if (prometheus.isEmpty()) {
+      return Map.of();
     }
+    Map<String, String> labels = new TreeMap<>();
+    labels.putAll(Fields.strings(prometheus.get(), "spec", "ruleSelector", "matchLabels"));
+    labels.putAll(Fields.strings(prometheus.get(), "spec", "podMonitorSelector", "matchLabels"));
     return labels;
   }
 
   /** Whether another set has brought the alerts. */
   public boolean hasAlerts() {
-    return alerts.filter(it -> !it.isEmpty()).isPresent();
+    return !alerts.orElse(List.of()).isEmpty();
   }
 
   /**
@@ -88,8 +106,11 @@ public record PrometheusOperator(
    * @param kind {@code podMonitor} or {@code rule}
    */
   static boolean selects(JsonNode prometheus, String kind, JsonNode object, String namespace) {
-    return PodSelector.matches(Json.at(prometheus, "spec", kind + "Selector"), Meta.labels(object))
-        && (Json.at(prometheus, "spec", kind + "NamespaceSelector").isObject()
-            || Json.namespace(prometheus).equals(namespace));
+    JsonNode spec = prometheus.path("spec");
+    boolean watchesNamespace =
+        spec.path(kind + "NamespaceSelector").isObject()
+            || Json.namespace(prometheus).equals(namespace);
+    return watchesNamespace
+        && PodSelector.matches(spec.path(kind + "Selector"), Meta.labels(object));
   }
 }

@@ -45,6 +45,10 @@ public record StorageClasses(List<JsonNode> all, Optional<List<String>> drivers,
         .max(Comparator.comparing(it -> Json.text(it, "metadata", "creationTimestamp")));
   }
 
+  Optional<JsonNode> defaultClass() {
+    return find(Optional.empty());
+  }
+
   /** Why the members' volumes should not have a class; empty if they may. */
   Optional<String> fault(JsonNode storageClass, int zones) {
     String provisioner = Json.text(storageClass, "provisioner");
@@ -82,7 +86,7 @@ public record StorageClasses(List<JsonNode> all, Optional<List<String>> drivers,
 
   /** The default if it has no fault, or else the best other class, or else a new one. */
   Optional<JsonNode> best(Nodes nodes) {
-    return find(Optional.empty())
+    return defaultClass()
         .filter(it -> fault(it, nodes.zones()).isEmpty())
         .or(() ->
             all.stream()
@@ -102,7 +106,7 @@ public record StorageClasses(List<JsonNode> all, Optional<List<String>> drivers,
 
   private Optional<JsonNode> proposal() {
     // The pods would wait for a class that is never created, although the default works.
-    if (!mayAdd && find(Optional.empty()).isPresent()) {
+    if (!mayAdd && defaultClass().isPresent()) {
       return Optional.empty();
     }
     return drivers.orElse(List.of()).stream()

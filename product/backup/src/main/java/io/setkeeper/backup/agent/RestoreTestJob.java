@@ -52,28 +52,38 @@ public record RestoreTestJob(BackupSettings settings, Path work) {
 
   private void runTests() throws InterruptedException {
     Inventory inventory = new Inventory(repository(settings.of()).withoutLocks());
-    List<StoredSet> all;
-    try {
-      all = inventory.list();
-    } catch (BackupFailure e) {
-      // A member creates the repository, and reports it if that fails.
-      if (!new StoredFiles(inventory.repository()).isGone(e)) {
-        throw e;
-      }
-      all = List.of();
-    }
-    List<StoredSet> due = all.stream().filter(RestoreTestJob::isUntested).toList();
-    List<String> own = due.isEmpty() ? List.of() : statefulSets(inventory, all);
     List<String> problems = new ArrayList<>();
-    for (StoredSet stored : due) {
-      if (own.contains(stored.of())) {
-        test(inventory, stored).ifPresent(problems::add);
-      }
+    for (StoredSet stored : untestedSets(inventory)) {
+      Optional<String> problem = testIfDue(inventory, stored);
+      problem.ifPresent(problems::add);
     }
     if (!problems.isEmpty()) {
       throw new BackupFailure(String.join("; ", problems));
     }
     LOG.info("No restore test is due");
+  }
+
+  /** The sets of this deployment whose newest base backup has no result. */
+  private List<StoredSet> untestedSets(Inventory inventory) throws InterruptedException {
+    List<StoredSet> all = list(inventory);
+    List<StoredSet> untested = all.stream().filter(RestoreTestJob::isUntested).toList();
+    if (untested.isEmpty()) {
+      return List.of();
+    }
+    List<String> own = ownStatefulSets(inventory, all);
+    return untested.stream().filter(it -> own.contains(it.of())).toList();
+  }
+
+  /** A missing repository has no sets. A member creates it, and reports it if that fails. */
+  private static List<StoredSet> list(Inventory inventory) throws InterruptedException {
+    try {
+      return inventory.list();
+    } catch (BackupFailure e) {
+      if (new StoredFiles(inventory.repository()).isGone(e)) {
+        return List.of();
+      }
+      throw e;
+    }
   }
 
   private static boolean isUntested(StoredSet stored) {
@@ -83,49 +93,68 @@ public record RestoreTestJob(BackupSettings settings, Path work) {
   }
 
   /** This StatefulSet, and the others of its cluster. The repository may have still more. */
-  private List<String> statefulSets(Inventory inventory, List<StoredSet> all)
+  private List<String> ownStatefulSets(Inventory inventory, List<StoredSet> all)
       throws InterruptedException {
-    for (StoredSet config : all) {
-      List<String> cluster = new ArrayList<>(List.of(config.of()));
-      for (Topology.Shard shard :
-          inventory.topology(config).map(Topology::shards).orElse(List.of())) {
-        cluster.add(config.namespace() + "/" + shard.statefulSet());
-      }
-      if (cluster.size() > 1 && cluster.contains(settings.of())) {
+    for (StoredSet configServers : all) {
+      // Only the backups of config servers have a topology.
+      List<Topology.Shard> shards =
+          inventory.topology(configServers).map(Topology::shards).orElse(List.of());
+      List<String> cluster = new ArrayList<>(List.of(configServers.of()));
+      shards.forEach(it -> cluster.add(configServers.namespace() + "/" + it.statefulSet()));
+      if (!shards.isEmpty() && cluster.contains(settings.of())) {
         return List.copyOf(cluster);
       }
     }
     return List.of(settings.of());
   }
 
-  /** Returns why the test can't run. */
-  private Optional<String> test(Inventory inventory, StoredSet stored) throws InterruptedException {
-    Optional<MongoVersion> release = Versions.release(settings.program());
+  /** Returns why the test can't run; empty if it has run, or is no longer due. */
+  private Optional<String> testIfDue(Inventory inventory, StoredSet stored)
+      throws InterruptedException {
+    Optional<MongoVersion> version = Versions.release(settings.program());
     Repository repository = repository(stored.of());
     // The tests of the other sets may have taken hours.
-    Backups own = repository.withoutLocks().list();
+    Backups backups = repository.withoutLocks().list();
     String set = stored.current().copies().getLast().set();
-    Optional<BaseBackup> newest = own.newest(set);
-    Optional<MongoVersion> needed = newest.flatMap(it -> release.flatMap(it::needsInsteadOf));
-    if (needed.filter(it -> it.compareTo(release.orElseThrow()) > 0).isPresent()) {
+    Optional<BaseBackup> newest = backups.newest(set);
+    if (newest.isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<MongoVersion> needed = version.flatMap(it -> newerVersionFor(newest.get(), it));
+    if (needed.isPresent()) {
       return Optional.of(
           "the restore test of %s needs MongoDB %s. Give its CronJob the members' image"
               .formatted(stored.of(), needed.get()));
     }
-    if (own.dueRestoreTest(set, release).isEmpty()) {
-      return Optional.empty();
+    if (backups.dueRestoreTest(set, version).isPresent()) {
+      LOG.info("Running the restore test of {}", stored.of());
+      long volume = volumeBytes(inventory, stored, set);
+      new StoredRestoreTest(
+              settings.program(), repository, work.resolve("test"), volume, keptDirectory())
+          .run(backups, newest.get());
     }
-    LOG.info("Running the restore test of {}", stored.of());
-    Optional<Description> description = stored.descriptionsOf(set).last();
-    long volume =
-        ManifestArchiver.DescriptionText.volume(
-            description.isPresent() ? inventory.read(description.get()) : "");
-    // Only an emptyDir has a limit, and it ends with this pod.
-    Optional<Path> kept =
-        Optional.of(work.resolve("kept")).filter(_ -> DiskSpace.ofProcess().limit().isEmpty());
-    new StoredRestoreTest(settings.program(), repository, work.resolve("test"), volume, kept)
-        .run(own, newest.orElseThrow());
     return Optional.empty();
+  }
+
+  /** The version that a base backup needs, if this pod's mongod is too old for it. */
+  private static Optional<MongoVersion> newerVersionFor(BaseBackup backup, MongoVersion own) {
+    return backup.needsInsteadOf(own).filter(needed -> needed.compareTo(own) > 0);
+  }
+
+  /** The size of the members' volumes, according to their stored manifests. */
+  private static long volumeBytes(Inventory inventory, StoredSet stored, String set)
+      throws InterruptedException {
+    Optional<Description> description = stored.descriptionsOf(set).last();
+    String text = description.isPresent() ? inventory.read(description.get()) : "";
+    return ManifestArchiver.DescriptionText.volume(text);
+  }
+
+  /**
+   * Where a base backup is kept for the next run. An emptyDir, which alone has a limit, keeps none.
+   */
+  private Optional<Path> keptDirectory() {
+    boolean isEmptyDir = DiskSpace.ofProcess().limit().isPresent();
+    return isEmptyDir ? Optional.empty() : Optional.of(work.resolve("kept"));
   }
 
   private Repository repository(String of) {
