@@ -3,6 +3,7 @@ package io.setkeeper.kubernetes;
 import io.setkeeper.core.state.Placement;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.StatusConditions;
 import io.setkeeper.manifests.model.PodObject;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -44,7 +45,7 @@ public final class Placements {
    * pkg/kubelet/status/generate.go). The eviction leaves both conditions as they are.
    */
   private static Optional<Instant> unreportedSince(PodObject pod) {
-    return unmet(pod, "Ready")
+    return StatusConditions.find(pod.tree(), "Ready", "False")
         .filter(_ -> pod.node().isPresent() && pod.condition("ContainersReady").isPresent())
         .filter(ready -> !Json.text(ready, "reason").equals("ReadinessGatesNotReady"))
         .flatMap(ready -> time(ready, "lastTransitionTime"));
@@ -59,7 +60,7 @@ public final class Placements {
   }
 
   private static Optional<Instant> strandedSince(PodObject pod) {
-    return unmet(pod, "PodScheduled")
+    return StatusConditions.find(pod.tree(), "PodScheduled", "False")
         .filter(condition -> pod.node().isEmpty() && isStranded(Json.text(condition, "message")))
         .flatMap(condition -> time(condition, "lastTransitionTime"));
   }
@@ -67,12 +68,6 @@ public final class Placements {
   private static boolean isStranded(String why) {
     return OUT_OF_REACH.matcher(why).find()
         && (FAILED.matcher(why).find() || !BUSY.matcher(why).find());
-  }
-
-  private static Optional<? extends JsonNode> unmet(PodObject pod, String type) {
-    return Fields.objects(pod.tree(), "status", "conditions").stream()
-        .filter(it -> Json.text(it, "type").equals(type) && Json.text(it, "status").equals("False"))
-        .findFirst();
   }
 
   private static Optional<Instant> time(JsonNode object, String... path) {

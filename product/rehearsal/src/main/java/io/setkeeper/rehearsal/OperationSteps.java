@@ -4,6 +4,7 @@ import io.setkeeper.authoring.checklist.StorageClasses;
 import io.setkeeper.engine.Operation;
 import io.setkeeper.engine.wording.Wording;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Pvcs;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
@@ -52,10 +53,7 @@ record OperationSteps(RunningCopy copy, OperationDriver driver) {
     if (isStatic(template)) {
       return StepReport.notPossible("static volumes can't grow", "");
     }
-    long bytes =
-        Quantity.parse(Json.text(template, "spec", "resources", "requests", "storage"))
-            .orElse(Quantity.NONE)
-            .bytes();
+    long bytes = Pvcs.requested(template).bytes();
     Quantity size = ResizeRequest.parseSize((Math.ceilDiv(bytes, GIBIBYTE) + 1) + "Gi");
     ResizeRequest request =
         new ResizeRequest(

@@ -2,6 +2,7 @@ package io.setkeeper.rehearsal;
 
 import io.setkeeper.authoring.checklist.Requests;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Pvcs;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.ExpandedStorage;
 import io.setkeeper.manifests.model.StatefulSetObject;
@@ -73,11 +74,7 @@ public final class RehearsalPlan {
                 .request()
                 .storage()
                 .filter(_ -> part.dataVolume().equals(Optional.of(Json.name(template))));
-        Quantity size =
-            chosen
-                .or(() ->
-                    Quantity.parse(Json.text(template, "spec", "resources", "requests", "storage")))
-                .orElse(Quantity.NONE);
+        Quantity size = chosen.orElse(Pvcs.requested(template));
         sizes.addAll(Collections.nCopies(source.pods(part), size.bytes()));
       }
     }

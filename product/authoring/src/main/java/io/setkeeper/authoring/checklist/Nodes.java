@@ -6,7 +6,7 @@ import io.setkeeper.engine.NodeKernels;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
-import io.setkeeper.manifests.json.PodSelector;
+import io.setkeeper.manifests.json.NodeSelector;
 import io.setkeeper.manifests.json.Quantity;
 import java.util.Collection;
 import java.util.Comparator;
@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Some nodes of a Kubernetes cluster. Pure. */
 public record Nodes(List<JsonNode> all) {
@@ -27,18 +26,11 @@ public record Nodes(List<JsonNode> all) {
 
   /** Those on which a pod may run. Taints that report a node's present condition do not count. */
   public Nodes accepting(JsonNode pod) {
-    List<ObjectNode> terms =
-        Fields.objects(
-            pod,
-            "affinity",
-            "nodeAffinity",
-            "requiredDuringSchedulingIgnoredDuringExecution",
-            "nodeSelectorTerms");
+    NodeSelector affinity = NodeSelector.ofPod(pod);
     return where(node ->
         !Json.text(node, "status", "nodeInfo", "operatingSystem").equals("windows")
             && Fields.matches(Fields.strings(pod, "nodeSelector"), Meta.labels(node))
-            && (terms.isEmpty()
-                || terms.stream().anyMatch(it -> PodSelector.matches(it, Meta.labels(node))))
+            && affinity.matches(node)
             && Fields.objects(node, "spec", "taints").stream()
                 .allMatch(taint -> tolerates(pod, taint)));
   }
@@ -58,15 +50,7 @@ public record Nodes(List<JsonNode> all) {
 
   /** Those that can attach the volumes of a StorageClass. */
   Nodes reaching(JsonNode storageClass) {
-    List<ObjectNode> terms = Fields.objects(storageClass, "allowedTopologies");
-    return terms.isEmpty() ? this : where(node -> terms.stream().anyMatch(it -> isIn(node, it)));
-  }
-
-  private static boolean isIn(JsonNode node, JsonNode topology) {
-    return Fields.objects(topology, "matchLabelExpressions").stream()
-        .allMatch(it ->
-            Fields.texts(it, "values")
-                .contains(Meta.labels(node).getOrDefault(Json.text(it, "key"), "")));
+    return where(NodeSelector.ofStorageClass(storageClass)::matches);
   }
 
   private Nodes where(Predicate<JsonNode> condition) {

@@ -6,6 +6,7 @@ import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.json.PodSelector;
+import io.setkeeper.manifests.json.Pvcs;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.ContainerVariables;
 import io.setkeeper.manifests.model.Kind;
@@ -190,8 +191,7 @@ record SourceWorkload(
     return Stream.concat(
             all(Kind.PERSISTENT_VOLUME_CLAIM).stream().filter(it -> used.contains(Json.name(it))),
             new StatefulSetObject(object).claimTemplates().stream())
-        .flatMap(it ->
-            Quantity.parse(Json.text(it, "spec", "resources", "requests", "storage")).stream())
+        .flatMap(it -> Pvcs.findRequested(it).stream())
         .max(Comparator.naturalOrder());
   }
 

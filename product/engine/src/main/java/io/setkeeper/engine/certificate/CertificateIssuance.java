@@ -6,6 +6,7 @@ import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.StatusConditions;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
@@ -186,11 +187,7 @@ public record CertificateIssuance(
     }
 
     private static Optional<String> message(JsonNode object, String type, String status) {
-      return Fields.objects(object, "status", "conditions").stream()
-          .filter(
-              it -> Json.text(it, "type").equals(type) && Json.text(it, "status").equals(status))
-          .map(it -> Json.text(it, "message"))
-          .findFirst();
+      return StatusConditions.find(object, type, status).map(it -> Json.text(it, "message"));
     }
 
     /** The issuer that the user has named. One may use it without the right to read it. */

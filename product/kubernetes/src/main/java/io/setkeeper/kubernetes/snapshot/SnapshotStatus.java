@@ -3,6 +3,7 @@ package io.setkeeper.kubernetes.snapshot;
 import io.setkeeper.core.backup.SnapshotAnswer;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.StatusConditions;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.PodTemplate;
 import java.util.Optional;
@@ -78,10 +79,7 @@ final class SnapshotStatus {
   private static Optional<SnapshotAnswer> failure(JsonNode pod) {
     // The kubelet does not delete a pod that it stops. It omits this condition if the pod is at
     // fault.
-    if (Fields.objects(pod, "status", "conditions").stream()
-        .anyMatch(it ->
-            Json.text(it, "type").equals("DisruptionTarget")
-                && Json.text(it, "status").equals("True"))) {
+    if (StatusConditions.has(pod, "DisruptionTarget", "True")) {
       return Optional.of(SnapshotAnswer.deleted(named(pod)));
     }
     boolean hasFailed = Json.text(pod, "status", "phase").equals("Failed");
@@ -108,8 +106,7 @@ final class SnapshotStatus {
 
   private static Optional<String> obstacle(JsonNode pod) {
     Stream<String> unscheduled =
-        Fields.objects(pod, "status", "conditions").stream()
-            .filter(condition -> Json.text(condition, "type").equals("PodScheduled"))
+        StatusConditions.find(pod, "PodScheduled").stream()
             .flatMap(condition -> Fields.optional(condition, "message").stream());
     Stream<String> waiting =
         statuses(pod)

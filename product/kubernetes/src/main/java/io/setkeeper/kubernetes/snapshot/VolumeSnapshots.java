@@ -8,7 +8,7 @@ import io.setkeeper.kubernetes.ApiRequests;
 import io.setkeeper.kubernetes.snapshot.SnapshotApi.Resource;
 import io.setkeeper.manifests.backup.SnapshotObjects;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.manifests.json.Quantity;
+import io.setkeeper.manifests.json.Pvcs;
 import io.setkeeper.manifests.model.ApiException;
 import java.util.List;
 import java.util.Optional;
@@ -111,13 +111,8 @@ public final class VolumeSnapshots {
 
   /** Whether a PVC has no volume, and requests more than is now wanted. */
   private static boolean isOversized(JsonNode pvc, JsonNode wanted) {
-    return !Json.text(pvc, "status", "phase").equals("Bound") && requested(pvc) > requested(wanted);
-  }
-
-  private static long requested(JsonNode pvc) {
-    return Quantity.parse(Json.text(pvc, "spec", "resources", "requests", "storage"))
-        .orElse(Quantity.NONE)
-        .bytes();
+    return !Json.text(pvc, "status", "phase").equals("Bound")
+        && Pvcs.requested(pvc).bytes() > Pvcs.requested(wanted).bytes();
   }
 
   private SnapshotAnswer log(JsonNode saving) {

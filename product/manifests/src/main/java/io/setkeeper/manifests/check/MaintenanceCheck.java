@@ -2,14 +2,13 @@ package io.setkeeper.manifests.check;
 
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.manifests.CheckCode;
-import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.json.Pvcs;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.MaintenanceAnnotations;
 import io.setkeeper.manifests.rule.MaintenanceCronJob;
 import io.setkeeper.manifests.rule.MaintenancePermissions;
-import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -50,11 +49,7 @@ final class MaintenanceCheck implements Check {
   }
 
   private static Stream<String> tooSmallMaximum(DeclaredSet set) {
-    Optional<Quantity> largest =
-        set.pvcs().stream()
-            .flatMap(it ->
-                Quantity.parse(Json.text(it, "spec", "resources", "requests", "storage")).stream())
-            .max(Comparator.naturalOrder());
+    Optional<Quantity> largest = Pvcs.largestRequest(set.pvcs());
     return Quantity.parse(Meta.annotation(set.item().tree(), MaintenanceAnnotations.MAX_STORAGE))
         .stream()
         .flatMap(maximum ->

@@ -42,7 +42,7 @@ public final class PodSelector {
     return selector.isEmpty() || matches(selector, labels);
   }
 
-  private static boolean holds(JsonNode expression, Map<String, String> labels) {
+  static boolean holds(JsonNode expression, Map<String, String> labels) {
     Optional<String> value = Optional.ofNullable(labels.get(Json.text(expression, "key")));
     boolean isListed = value.filter(Fields.texts(expression, "values")::contains).isPresent();
     return switch (Json.text(expression, "operator")) {

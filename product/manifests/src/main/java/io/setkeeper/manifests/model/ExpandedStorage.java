@@ -2,6 +2,7 @@ package io.setkeeper.manifests.model;
 
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.json.Pvcs;
 import io.setkeeper.manifests.json.Quantity;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -31,9 +32,7 @@ public record ExpandedStorage(String claimTemplate, Quantity size) {
 
   /** Whether a PVC or a claim template requests less. */
   public boolean exceeds(JsonNode pvc) {
-    return Quantity.parse(Json.text(pvc, "spec", "resources", "requests", "storage"))
-        .filter(it -> it.compareTo(size) < 0)
-        .isPresent();
+    return Pvcs.findRequested(pvc).filter(it -> it.compareTo(size) < 0).isPresent();
   }
 
   /** Writes the size into the claim template of a StatefulSet, and returns that template. */

@@ -2,6 +2,7 @@ package io.setkeeper.manifests.template;
 
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Pvcs;
 import io.setkeeper.manifests.json.Quantity;
 import java.util.List;
 import java.util.Optional;
@@ -76,12 +77,7 @@ public final class BackupDisk {
 
   /** The bytes that the largest of some PVCs requests. */
   public static long largest(List<? extends JsonNode> pvcs) {
-    return pvcs.stream()
-        .flatMap(
-            it -> Quantity.parse(it.at("/spec/resources/requests/storage").asString("")).stream())
-        .mapToLong(Quantity::bytes)
-        .max()
-        .orElse(0);
+    return Pvcs.largestRequest(pvcs).orElse(Quantity.NONE).bytes();
   }
 
   /** Whether a container's working directory is an {@code emptyDir}. */

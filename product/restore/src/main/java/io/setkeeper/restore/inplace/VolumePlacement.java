@@ -4,8 +4,9 @@ import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.manifests.json.Meta;
-import io.setkeeper.manifests.json.PodSelector;
+import io.setkeeper.manifests.json.NodeSelector;
+import io.setkeeper.manifests.json.Pvcs;
+import io.setkeeper.manifests.json.StatusConditions;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.model.StatefulSetObject;
@@ -41,11 +42,12 @@ record VolumePlacement(InPlaceState state, ObservedRestore seen, Optional<List<J
       String member = StagingSet.member(set, pod);
       for (ObjectNode template : staging.claimTemplates()) {
         String name = Json.name(template) + "-" + pod;
+        // The scheduler binds no static PV to a PVC that names a node.
         Optional<String> node =
             seen.pvc(Json.name(template) + "-" + member)
-                .filter(VolumePlacement::isProvisioned)
+                .filter(Pvcs::isProvisioned)
                 .flatMap(seen::volumeOf)
-                .filter(it -> !terms(it).isEmpty())
+                .filter(it -> !NodeSelector.ofVolume(it).isUnrestricted())
                 .flatMap(it -> nodeFor(member, it));
         if (node.isPresent() && seen.pvc(name).isEmpty()) {
           ObjectNode pvc = template.deepCopy().retain("metadata", "spec");
@@ -58,13 +60,6 @@ record VolumePlacement(InPlaceState state, ObservedRestore seen, Optional<List<J
       }
     }
     return writes;
-  }
-
-  /** The scheduler binds no static PV to a PVC that names a node. */
-  private static boolean isProvisioned(JsonNode pvc) {
-    return Json.at(pvc, "metadata", "annotations").propertyNames().stream()
-        .anyMatch(
-            it -> it.equals(WellKnownKeys.SELECTED_NODE) || it.endsWith("/storage-provisioner"));
   }
 
   /** A working node with access to a volume, preferably the member's. */
@@ -128,7 +123,7 @@ record VolumePlacement(InPlaceState state, ObservedRestore seen, Optional<List<J
       String node = Json.text(pod, "spec", "nodeName");
       if (nodes
           .flatMap(it -> ObservedRestore.named(it, node))
-          .filter(it -> hasReadiness(it, "Unknown"))
+          .filter(it -> StatusConditions.has(it, "Ready", "Unknown"))
           .isPresent()) {
         return Optional.of(InPlaceReason.NODE_DOWN.with(Json.name(pod), node));
       }
@@ -160,35 +155,27 @@ record VolumePlacement(InPlaceState state, ObservedRestore seen, Optional<List<J
 
   /** An autoscaler may add a node to a zone that has none. */
   private boolean hasNoNode(JsonNode volume) {
+    if (nodes.isEmpty() || NodeSelector.ofVolume(volume).isUnrestricted()) {
+      return false;
+    }
     boolean mayGetOne =
         nodesOf(volume).findAny().isEmpty()
             && expressions(volume).allMatch(it -> Json.text(it, "key").endsWith("zone"));
-    return nodes.isPresent() && !mayGetOne && nodesOf(volume).noneMatch(VolumePlacement::isUsable);
+    return !mayGetOne && nodesOf(volume).noneMatch(VolumePlacement::isUsable);
   }
 
   private Stream<JsonNode> nodesOf(JsonNode volume) {
-    return nodes.orElse(List.of()).stream()
-        .filter(node ->
-            terms(volume).stream().anyMatch(it -> PodSelector.matches(it, Meta.labels(node))));
-  }
-
-  private static List<ObjectNode> terms(JsonNode volume) {
-    return Fields.objects(volume, "spec", "nodeAffinity", "required", "nodeSelectorTerms");
+    return nodes.orElse(List.of()).stream().filter(NodeSelector.ofVolume(volume)::matches);
   }
 
   private static Stream<ObjectNode> expressions(JsonNode volume) {
-    return terms(volume).stream()
-        .flatMap(it -> Fields.objects(it, "matchExpressions").stream())
+    return NodeSelector.ofVolume(volume)
+        .requirements()
         .filter(it -> !Json.text(it, "key").endsWith("region"));
   }
 
   private static boolean isUsable(JsonNode node) {
-    return hasReadiness(node, "True") && !Fields.flag(node, "spec", "unschedulable");
-  }
-
-  private static boolean hasReadiness(JsonNode node, String status) {
-    return Fields.objects(node, "status", "conditions").stream()
-        .anyMatch(
-            it -> Json.text(it, "type").equals("Ready") && Json.text(it, "status").equals(status));
+    return StatusConditions.has(node, "Ready", "True")
+        && !Fields.flag(node, "spec", "unschedulable");
   }
 }

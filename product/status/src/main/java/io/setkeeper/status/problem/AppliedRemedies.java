@@ -6,7 +6,9 @@ import io.setkeeper.kubernetes.exit.ExitReason;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.json.Pvcs;
 import io.setkeeper.manifests.json.Quantity;
+import io.setkeeper.manifests.json.StatusConditions;
 import io.setkeeper.manifests.model.MaintenanceAnnotations;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.model.StatefulSetObject;
@@ -148,8 +150,7 @@ public record AppliedRemedies(SetObjects set, RemedyCommands commands) {
     if (failure.isPresent()) {
       return "%s, but %s\n%s".formatted(begun, failure.get().cause(), failure.get().remedy());
     }
-    return Fields.objects(pvc, "status", "conditions").stream()
-            .anyMatch(it -> Json.text(it, "type").equals("FileSystemResizePending"))
+    return StatusConditions.find(pvc, "FileSystemResizePending").isPresent()
         ? "%s. If its file system has not grown in a few minutes, restart the pod: %s"
             .formatted(begun, delete(pod))
         : "%s. Its Events show the progress: %s"
@@ -157,7 +158,7 @@ public record AppliedRemedies(SetObjects set, RemedyCommands commands) {
   }
 
   private static boolean isExpanding(JsonNode pvc) {
-    long requested = MongodRemedies.bytes(pvc);
+    long requested = Pvcs.requested(pvc).bytes();
     return Quantity.parse(Json.text(pvc, "status", "capacity", "storage"))
         .filter(it -> it.bytes() < requested)
         .isPresent();

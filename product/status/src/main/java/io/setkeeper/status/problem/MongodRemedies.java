@@ -3,7 +3,7 @@ package io.setkeeper.status.problem;
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.kubernetes.exit.ExitReason;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.manifests.json.Quantity;
+import io.setkeeper.manifests.json.Pvcs;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.pod.BackupContainer;
@@ -50,19 +50,13 @@ record MongodRemedies(SetObjects set, RemedyCommands commands) {
     String suffix = "-" + pod.name();
     List<JsonNode> own = set.pvcs().stream().filter(it -> Json.name(it).endsWith(suffix)).toList();
     return own.stream()
-        .max(Comparator.comparingLong(MongodRemedies::bytes))
+        .max(Comparator.comparing(Pvcs::requested))
         .map(pvc ->
             "%s --storage %dGi%s"
                 .formatted(
                     set.name(),
-                    Math.ceilDiv(bytes(pvc), GIB / 2),
+                    Math.ceilDiv(Pvcs.requested(pvc).bytes(), GIB / 2),
                     own.size() == 1 ? "" : " --claim " + Json.name(pvc).replace(suffix, "")))
         .map(arguments -> "Expand the volumes: " + commands.setkeeper("resize", arguments));
-  }
-
-  static long bytes(JsonNode pvc) {
-    return Quantity.parse(Json.text(pvc, "spec", "resources", "requests", "storage"))
-        .orElse(Quantity.NONE)
-        .bytes();
   }
 }

@@ -4,8 +4,8 @@ import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.quorum.NodeFailure;
 import io.setkeeper.core.state.Placement;
 import io.setkeeper.kubernetes.Placements;
-import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.StatusConditions;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
 import java.time.Instant;
@@ -51,10 +51,8 @@ record NodeProblems(
   }
 
   private static Optional<Instant> notReadySince(JsonNode node) {
-    return Fields.objects(node, "status", "conditions").stream()
-        .filter(it -> Json.text(it, "type").equals("Ready"))
+    return StatusConditions.find(node, "Ready")
         .filter(it -> !Json.text(it, "status").equals("True"))
-        .map(it -> ObjectEvent.parse(Json.text(it, "lastTransitionTime")))
-        .findFirst();
+        .map(it -> ObjectEvent.parse(Json.text(it, "lastTransitionTime")));
   }
 }

@@ -5,6 +5,7 @@ import io.setkeeper.core.quorum.NodeFailure.Volume;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.json.NodeSelector;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Whether the volumes of a pod can follow it to another node.
@@ -58,12 +60,7 @@ public record PodVolumes(Volume kind, Optional<String> node) {
   }
 
   private static PodVolumes of(JsonNode pvc, JsonNode volume) {
-    List<JsonNode> demands =
-        Fields.objects(volume, "spec", "nodeAffinity", "required", "nodeSelectorTerms").stream()
-            .<JsonNode>flatMap(term ->
-                Stream.of("matchExpressions", "matchFields")
-                    .flatMap(list -> Fields.objects(term, list).stream()))
-            .toList();
+    List<ObjectNode> demands = NodeSelector.ofVolume(volume).requirements().toList();
     List<String> nodes =
         demands.stream()
             .filter(it -> Json.text(it, "operator").equals("In") && namesNode(Json.text(it, "key")))
@@ -85,6 +82,6 @@ public record PodVolumes(Volume kind, Optional<String> node) {
   }
 
   private static boolean namesNode(String key) {
-    return key.equals("metadata.name") || ONE_NODE.matcher(key).matches();
+    return key.equals(NodeSelector.NODE_NAME) || ONE_NODE.matcher(key).matches();
   }
 }

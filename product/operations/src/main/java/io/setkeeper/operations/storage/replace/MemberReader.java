@@ -3,8 +3,8 @@ package io.setkeeper.operations.storage.replace;
 import io.setkeeper.core.quorum.NodeFailure;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.kubernetes.Placements;
-import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.StatusConditions;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.rule.PvcStorageClasses;
@@ -44,9 +44,7 @@ public record MemberReader(Kube kube, String namespace) {
   }
 
   private static boolean isSilent(JsonNode node) {
-    return Fields.objects(node, "status", "conditions").stream()
-        .filter(it -> Json.text(it, "type").equals("Ready"))
-        .anyMatch(it -> Json.text(it, "status").equals("Unknown"));
+    return StatusConditions.has(node, "Ready", "Unknown");
   }
 
   /** Whether another node can mount all of the member's volumes; empty if that is not known. */

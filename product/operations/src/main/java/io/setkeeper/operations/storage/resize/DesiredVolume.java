@@ -3,6 +3,7 @@ package io.setkeeper.operations.storage.resize;
 import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Pvcs;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.rule.PvcStorageClasses;
@@ -17,12 +18,6 @@ import tools.jackson.databind.node.ObjectNode;
  * @param storageClass the StorageClass; empty to keep the present one
  */
 record DesiredVolume(String template, Quantity size, Optional<String> storageClass) {
-
-  /** The storage that a PVC or a claim template asks for. */
-  static Quantity requested(JsonNode pvc) {
-    return Quantity.parse(Json.text(pvc, "spec", "resources", "requests", "storage"))
-        .orElse(Quantity.NONE);
-  }
 
   /** The storage that a PVC has. */
   static Quantity capacity(JsonNode pvc) {
@@ -41,13 +36,13 @@ record DesiredVolume(String template, Quantity size, Optional<String> storageCla
 
   /** Whether a PVC, or a claim template, asks for exactly such a volume. */
   boolean isAskedFor(JsonNode pvc) {
-    return requested(pvc).bytes() == size.bytes()
+    return Pvcs.requested(pvc).bytes() == size.bytes()
         && (storageClass.isEmpty() || storageClass.equals(PvcStorageClasses.of(pvc)));
   }
 
   /** Whether a PVC has got as much storage. */
   boolean isReachedBy(JsonNode pvc) {
-    return capacity(pvc).compareTo(size) >= 0 && requested(pvc).compareTo(size) >= 0;
+    return capacity(pvc).compareTo(size) >= 0 && Pvcs.requested(pvc).compareTo(size) >= 0;
   }
 
   /** Changes the claim template of a StatefulSet. */

@@ -6,6 +6,7 @@ import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.json.Pvcs;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.mongodb.StoredData;
 import io.setkeeper.status.MemberSync;
@@ -43,10 +44,7 @@ public record InitialSync(StoredData data, SeedForecast seed) {
 
   /** The size of the largest of some claim templates. */
   public static Quantity largest(List<? extends JsonNode> templates) {
-    return templates.stream()
-        .map(DesiredVolume::requested)
-        .max(Quantity::compareTo)
-        .orElse(Quantity.NONE);
+    return templates.stream().map(Pvcs::requested).max(Quantity::compareTo).orElse(Quantity.NONE);
   }
 
   /** What keeps a member from getting its data onto a volume of this size. */

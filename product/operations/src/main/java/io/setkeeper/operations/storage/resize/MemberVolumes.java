@@ -8,6 +8,8 @@ import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.json.Pvcs;
+import io.setkeeper.manifests.json.StatusConditions;
 import io.setkeeper.manifests.model.PodObject;
 import java.time.Duration;
 import java.time.Instant;
@@ -93,7 +95,7 @@ record MemberVolumes(ObservedSet set, DesiredVolume wanted, Map<String, JsonNode
     Optional<JsonNode> pod = set.pod(pod(ordinal));
     Optional<Instant> fileSystemPending =
         pvc(ordinal)
-            .filter(pvc -> DesiredVolume.requested(pvc).compareTo(wanted.size()) >= 0)
+            .filter(pvc -> Pvcs.requested(pvc).compareTo(wanted.size()) >= 0)
             .flatMap(MemberVolumes::fileSystemPendingSince)
             .filter(since -> pod.filter(it -> Meta.created(it).isBefore(since)).isPresent());
     Optional<Instant> withoutPvc =
@@ -110,12 +112,9 @@ record MemberVolumes(ObservedSet set, DesiredVolume wanted, Map<String, JsonNode
   }
 
   static Optional<Instant> fileSystemPendingSince(JsonNode pvc) {
-    return Fields.objects(pvc, "status", "conditions").stream()
-        .filter(it -> Json.text(it, "type").equals("FileSystemResizePending"))
-        .map(it -> Json.text(it, "lastTransitionTime"))
-        .filter(time -> !time.isEmpty())
-        .map(Instant::parse)
-        .findFirst();
+    return StatusConditions.find(pvc, "FileSystemResizePending")
+        .flatMap(it -> Fields.optional(it, "lastTransitionTime"))
+        .map(Instant::parse);
   }
 
   /** The members in the primary's config; empty if there is no primary. */

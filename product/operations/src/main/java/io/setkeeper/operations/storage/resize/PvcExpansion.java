@@ -6,6 +6,7 @@ import io.setkeeper.engine.AnnotationPatch;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.json.Pvcs;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
@@ -29,7 +30,7 @@ public record PvcExpansion(JsonNode pvc) {
   public Volume forMaintenance(Optional<JsonNode> pod, Optional<DiskUse> use) {
     return new Volume(
         Json.name(pvc),
-        DesiredVolume.requested(pvc).bytes(),
+        Pvcs.requested(pvc).bytes(),
         DesiredVolume.capacity(pvc).bytes(),
         use,
         MaintenanceAnnotations.time(Meta.annotation(pvc, MaintenanceAnnotations.EXPANDED_AT)),
@@ -76,7 +77,7 @@ public record PvcExpansion(JsonNode pvc) {
    * @throws BlockedException if a quota does not allow it
    */
   public boolean allowsSuccessor(Kube kube, String namespace, Quantity size) {
-    long requested = DesiredVolume.requested(pvc).bytes();
+    long requested = Pvcs.requested(pvc).bytes();
     ObjectNode patch = Json.object();
     // Kubernetes checks the StorageClass only if the request grows.
     Json.with(patch, "spec", "resources", "requests")

@@ -7,6 +7,7 @@ import io.setkeeper.engine.RollOutChecks;
 import io.setkeeper.engine.standby.SiteProgress;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Pvcs;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.rule.PvcStorageClasses;
 import io.setkeeper.manifests.template.PodTemplate;
@@ -37,7 +38,7 @@ record ResizeChecks(
     }
     List<StepReason> found = new ArrayList<>();
     for (JsonNode pvc : volumes.ofPods()) {
-      Quantity size = DesiredVolume.requested(pvc);
+      Quantity size = Pvcs.requested(pvc);
       if (size.compareTo(wanted.size()) > 0) {
         return List.of(VolumeReason.CANT_SHRINK.with(Json.name(pvc), size, request));
       }

@@ -20,6 +20,7 @@ import io.setkeeper.engine.SideEffects;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.engine.ToleranceNotes;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Pvcs;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.mongodb.StoredData;
@@ -277,7 +278,7 @@ public final class ResizeProcedure implements SetProcedure {
       case ResizeStep.GrowVolume(int ordinal) ->
           VolumeReason.GROW.with(
               volumes.pod(ordinal),
-              volumes.pvc(ordinal).map(DesiredVolume::requested).orElseThrow(),
+              volumes.pvc(ordinal).map(Pvcs::requested).orElseThrow(),
               volumes.wanted().size());
       case ResizeStep.ReplaceStatefulSet() -> VolumeReason.REPLACE.with(volumes.wanted().asFact());
       case ResizeStep.TakeVote(int ordinal) ->
@@ -302,12 +303,11 @@ public final class ResizeProcedure implements SetProcedure {
     JsonNode pvc = volumes.pvc(ordinal).orElseThrow();
     String pod = volumes.pod(ordinal);
     Quantity size = volumes.wanted().size();
-    if (DesiredVolume.requested(pvc).compareTo(size) < 0) {
+    if (Pvcs.requested(pvc).compareTo(size) < 0) {
       new PvcExpansion(pvc)
           .request(
               target.kube(), target.set().namespace(), size, target.clock().instant(), request);
-      return new StepResult.Applied(
-          VolumeReason.GROWING.with(pod, DesiredVolume.requested(pvc), size));
+      return new StepResult.Applied(VolumeReason.GROWING.with(pod, Pvcs.requested(pvc), size));
     }
     return new StepResult.Waiting(
         new ProblemReader(target.kube(), target.runtime(), target.set().namespace())

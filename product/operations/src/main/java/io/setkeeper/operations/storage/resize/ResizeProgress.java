@@ -7,6 +7,7 @@ import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.progress.OperationProgress;
 import io.setkeeper.engine.progress.ProgressReason;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Pvcs;
 import io.setkeeper.manifests.rule.PvcStorageClasses;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -34,8 +35,7 @@ public final class ResizeProgress {
             .map(it ->
                 new MemberVolumes(
                     set,
-                    new DesiredVolume(
-                        Json.name(it), DesiredVolume.requested(it), PvcStorageClasses.of(it)),
+                    new DesiredVolume(Json.name(it), Pvcs.requested(it), PvcStorageClasses.of(it)),
                     byName))
             .toList();
     return Stream.<Function<MemberVolumes, Optional<OperationProgress>>>of(
@@ -91,8 +91,8 @@ public final class ResizeProgress {
     return volumes.ofPods().stream()
         .filter(it ->
             Json.has(it, "status", "capacity")
-                && DesiredVolume.capacity(it).compareTo(DesiredVolume.requested(it)) < 0)
-        .map(DesiredVolume::requested)
+                && DesiredVolume.capacity(it).compareTo(Pvcs.requested(it)) < 0)
+        .map(Pvcs::requested)
         .max(Comparator.naturalOrder())
         .map(size -> {
           String template = volumes.wanted().template();
@@ -123,9 +123,7 @@ public final class ResizeProgress {
     List<StepReason> kinds =
         volumes.ofPods().stream()
             .filter(it -> Json.has(it, "status", "capacity"))
-            .map(it ->
-                new DesiredVolume("", DesiredVolume.requested(it), PvcStorageClasses.of(it))
-                    .asFact())
+            .map(it -> new DesiredVolume("", Pvcs.requested(it), PvcStorageClasses.of(it)).asFact())
             .distinct()
             .toList();
     return kinds.size() > 1

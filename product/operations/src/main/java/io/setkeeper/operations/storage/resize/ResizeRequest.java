@@ -3,6 +3,7 @@ package io.setkeeper.operations.storage.resize;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Pvcs;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.ExpandedStorage;
 import io.setkeeper.manifests.model.StatefulSetObject;
@@ -35,7 +36,7 @@ public record ResizeRequest(
         ExpandedStorage.of(statefulSet)
             .filter(it -> it.claimTemplate().equals(Json.name(template)))
             .map(ExpandedStorage::size)
-            .orElseGet(() -> DesiredVolume.requested(template));
+            .orElseGet(() -> Pvcs.requested(template));
     return new DesiredVolume(Json.name(template), storage.orElse(current), storageClass);
   }
 

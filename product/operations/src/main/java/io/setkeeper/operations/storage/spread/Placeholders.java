@@ -13,6 +13,7 @@ import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.json.StatusConditions;
 import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
@@ -164,8 +165,7 @@ record Placeholders(Kube kube, Ref statefulSet, boolean isAutomatic) {
                 zone.isPresent() && zone.get().equals(Meta.labels(it).get(WellKnownKeys.ZONE)))
             .filter(it -> Fields.matches(wanted, Meta.labels(it)))
             .filter(it ->
-                Fields.objects(it, "status", "conditions").stream()
-                    .filter(condition -> Json.text(condition, "type").equals("Ready"))
+                StatusConditions.find(it, "Ready").stream()
                     .allMatch(ready -> Json.text(ready, "status").equals("True")))
             .map(Json::name);
     return Stream.concat(Stream.of(own), others).distinct();

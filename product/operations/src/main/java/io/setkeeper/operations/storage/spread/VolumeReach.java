@@ -5,6 +5,8 @@ import io.setkeeper.engine.BlockedException;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.json.NodeSelector;
+import io.setkeeper.manifests.json.Pvcs;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.rule.PvcStorageClasses;
@@ -36,7 +38,7 @@ record VolumeReach(List<String> pvcs, List<List<ObjectNode>> topologies) {
    */
   static VolumeReach ofOld(MemberReader reader, MemberObjects member, String pod) {
     Optional<Boolean> canFollow = reader.canFollow(member);
-    if (!canFollow.orElse(member.pvcs().stream().allMatch(VolumeReach::isProvisioned))) {
+    if (!canFollow.orElse(member.pvcs().stream().allMatch(Pvcs::isProvisioned))) {
       throw new BlockedException(
           (canFollow.isPresent() ? SpreadReason.VOLUME_LOCAL : SpreadReason.VOLUME_UNKNOWN)
               .with(pod));
@@ -53,7 +55,7 @@ record VolumeReach(List<String> pvcs, List<List<ObjectNode>> topologies) {
           reader
               .kube()
               .findIfAllowed(Kind.PERSISTENT_VOLUME, Json.text(pvc, "spec", "volumeName"))
-              .map(VolumeReach::affinity)
+              .map(it -> NodeSelector.ofVolume(it).terms())
               .orElseThrow(() -> new BlockedException(SpreadReason.VOLUME_UNKNOWN.with(pod))));
     }
     return new VolumeReach(shared, topologies);
@@ -94,11 +96,9 @@ record VolumeReach(List<String> pvcs, List<List<ObjectNode>> topologies) {
       throw new BlockedException(SpreadReason.BINDS_AT_ONCE.with(name, pod));
     }
     if (!Json.text(storageClass, "provisioner").endsWith("/no-provisioner")) {
-      return Fields.objects(storageClass, "allowedTopologies").stream()
-          .map(VolumeReach::term)
-          .toList();
+      return NodeSelector.ofStorageClass(storageClass).terms();
     }
-    Quantity size = size(template, "spec", "resources", "requests", "storage");
+    Quantity size = Pvcs.requested(template);
     List<ObjectNode> free =
         kube
             .listIfAllowed(Kind.PERSISTENT_VOLUME, "")
@@ -106,8 +106,8 @@ record VolumeReach(List<String> pvcs, List<List<ObjectNode>> topologies) {
             .stream()
             .filter(it -> Json.text(it, "spec", "storageClassName").equals(name))
             .filter(it -> Json.text(it, "status", "phase").equals("Available"))
-            .filter(it -> size(it, "spec", "capacity", "storage").compareTo(size) >= 0)
-            .flatMap(it -> affinity(it).stream())
+            .filter(it -> capacity(it).compareTo(size) >= 0)
+            .flatMap(it -> NodeSelector.ofVolume(it).terms().stream())
             .distinct()
             .toList();
     if (free.isEmpty()) {
@@ -116,24 +116,7 @@ record VolumeReach(List<String> pvcs, List<List<ObjectNode>> topologies) {
     return free;
   }
 
-  private static List<ObjectNode> affinity(JsonNode volume) {
-    return Fields.objects(volume, "spec", "nodeAffinity", "required", "nodeSelectorTerms");
-  }
-
-  private static ObjectNode term(JsonNode topology) {
-    ObjectNode term = Json.object();
-    for (ObjectNode label : Fields.objects(topology, "matchLabelExpressions")) {
-      Json.list(term, "matchExpressions").add(label.deepCopy().put("operator", "In"));
-    }
-    return term;
-  }
-
-  private static Quantity size(JsonNode object, String... path) {
-    return Quantity.parse(Json.text(object, path)).orElse(Quantity.NONE);
-  }
-
-  private static boolean isProvisioned(JsonNode pvc) {
-    return Fields.strings(pvc, "metadata", "annotations").keySet().stream()
-        .anyMatch(it -> it.endsWith("/storage-provisioner"));
+  private static Quantity capacity(JsonNode volume) {
+    return Quantity.parse(Json.text(volume, "spec", "capacity", "storage")).orElse(Quantity.NONE);
   }
 }
