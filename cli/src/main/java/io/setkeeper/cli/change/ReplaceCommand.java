@@ -16,7 +16,6 @@ import io.setkeeper.remote.cluster.ObjectArgument;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -67,28 +66,25 @@ public final class ReplaceCommand implements Callable<Integer> {
             : found;
     MongoSet set =
         sets.stream()
-            .filter(it -> pods(it).contains(pod))
+            .filter(it -> it.wantedPods().contains(pod))
             .findFirst()
             .orElseThrow(() -> noMember(pod, at.namespace(), sets));
     ReplaceRequest request =
         new ReplaceRequest(
-            set.firstOrdinal() + pods(set).indexOf(pod), discardsVolume, false, wantsInitialSync);
+            set.firstOrdinal() + set.wantedPods().indexOf(pod),
+            discardsVolume,
+            false,
+            wantsInitialSync);
     return steps.run(
         new MongoDeployment.ReplicaSet(at.kube(), at.runtime(), set),
         it -> ReplaceProcedure.of(it, request, rescue.options()),
         ManifestSync.NONE);
   }
 
-  private static List<String> pods(MongoSet set) {
-    return IntStream.range(0, set.replicas())
-        .mapToObj(index -> set.name() + "-" + (set.firstOrdinal() + index))
-        .toList();
-  }
-
   private static CommandException noMember(String pod, String namespace, List<MongoSet> sets) {
     return new CommandException(
         "pod/%s is not a member of a replica set in namespace '%s'".formatted(pod, namespace),
         "The members are: %s; or specify another namespace: -n NAMESPACE"
-            .formatted(sets.stream().flatMap(set -> pods(set).stream()).toList()));
+            .formatted(sets.stream().flatMap(set -> set.wantedPods().stream()).toList()));
   }
 }

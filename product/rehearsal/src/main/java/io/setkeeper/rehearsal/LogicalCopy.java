@@ -86,7 +86,7 @@ record LogicalCopy(Supplier<RunningCopy> copy, Map<String, Integer> sizes, Objec
         () -> sets.stream().filter(it -> !deleteOldVolumes(first, it)).count() == 0);
     await((_, status) -> status.healthy());
     sets.forEach(it -> returnVotes(first, it));
-    await((set, status) -> status.healthy() && votes(status, pod(set, 0)));
+    await((set, status) -> status.healthy() && votes(status, set.podName(0)));
 
     sets.forEach(it -> patch(first, it, replicas(size(it))));
     await((set, status) -> status.healthy() && status.members().size() == size(set));
@@ -99,10 +99,6 @@ record LogicalCopy(Supplier<RunningCopy> copy, Map<String, Integer> sizes, Objec
 
   private int size(MongoSet set) {
     return sizes.getOrDefault(set.name(), set.replicas());
-  }
-
-  private static String pod(MongoSet set, int index) {
-    return set.name() + "-" + (set.firstOrdinal() + index);
   }
 
   private static CopyRemoval objects(RunningCopy copy) {

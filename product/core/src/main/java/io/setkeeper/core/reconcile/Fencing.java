@@ -21,7 +21,6 @@ import io.setkeeper.core.state.StatefulSetView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /**
  * The rule that keeps members out of elections while they have a config that the set has replaced.
@@ -201,7 +200,7 @@ public final class Fencing {
    */
   private static boolean noMemberHasNewer(Snapshot snapshot, Mongod.InSet own) {
     return snapshot.statefulSet() instanceof StatefulSetView.Known set
-        && IntStream.range(set.firstOrdinal(), set.firstOrdinal() + set.size())
+        && set.ordinals()
             .allMatch(ordinal ->
                 snapshot.pod(ordinal).filter(p -> hasNoNewer(snapshot, own, p)).isPresent())
         && own.config().members().stream()

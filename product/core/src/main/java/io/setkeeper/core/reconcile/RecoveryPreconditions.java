@@ -19,7 +19,6 @@ import io.setkeeper.core.state.Snapshot;
 import io.setkeeper.core.state.StatefulSetView;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /** The checks that a recovery order must pass. */
 record RecoveryPreconditions(
@@ -84,7 +83,8 @@ record RecoveryPreconditions(
     if (!order.givesUpNobody()) {
       return Optional.empty();
     }
-    return IntStream.range(wanted.firstOrdinal(), wanted.firstOrdinal() + wanted.size())
+    return wanted
+        .ordinals()
         .filter(ordinal -> ordinal != survivor.pod().ordinal())
         .filter(ordinal -> snapshot.pod(ordinal).filter(it -> !mayHaveNewestConfig(it)).isEmpty())
         .mapToObj(ordinal -> wanted.name() + "-" + ordinal)

@@ -21,7 +21,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * The decisions of a sidecar whose member is not primary. It changes nothing. It names the primary,
@@ -180,9 +179,7 @@ final class SecondaryReconciler {
   private static boolean everyWantedPodExists(Snapshot snapshot, StatefulSetView.Known wanted) {
     boolean selfStays =
         snapshot.selfPod().filter(p -> wanted.wants(p.ordinal()) && !p.terminating()).isPresent();
-    return selfStays
-        && IntStream.range(wanted.firstOrdinal(), wanted.firstOrdinal() + wanted.size())
-            .allMatch(ordinal -> snapshot.pod(ordinal).isPresent());
+    return selfStays && wanted.ordinals().allMatch(ordinal -> snapshot.pod(ordinal).isPresent());
   }
 
   /**

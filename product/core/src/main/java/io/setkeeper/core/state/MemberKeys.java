@@ -1,9 +1,5 @@
 package io.setkeeper.core.state;
 
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -69,13 +65,7 @@ public record MemberKeys(List<String> keys) {
 
   /** A short hash of the newest key. */
   public String hash() {
-    try {
-      byte[] hash =
-          MessageDigest.getInstance("SHA-256").digest(newest().getBytes(StandardCharsets.UTF_8));
-      return HexFormat.of().formatHex(hash, 0, 6);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e);
-    }
+    return Sha256.of(newest()).substring(0, 12);
   }
 
   /** The number of keys only. */

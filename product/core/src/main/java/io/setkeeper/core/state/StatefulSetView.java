@@ -115,10 +115,14 @@ public sealed interface StatefulSetView {
       return !removesAllPods() && annotations.sizeIsKnown();
     }
 
-    /** The ordinals of the wanted members, except for arbiters. */
+    /** The ordinals of the wanted members. */
+    public IntStream ordinals() {
+      return IntStream.range(firstOrdinal, firstOrdinal + size());
+    }
+
+    /** The same without arbiters. */
     public IntStream dataOrdinals() {
-      return IntStream.range(firstOrdinal, firstOrdinal + size())
-          .filter(ordinal -> !annotations.member(ordinal).arbiter());
+      return ordinals().filter(ordinal -> !annotations.member(ordinal).arbiter());
     }
 
     /** Whether the pod with this ordinal is wanted as a member. */

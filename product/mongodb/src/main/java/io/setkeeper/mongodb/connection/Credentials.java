@@ -1,10 +1,7 @@
 package io.setkeeper.mongodb.connection;
 
 import com.mongodb.MongoCredential;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
+import io.setkeeper.core.state.Sha256;
 import java.util.List;
 import java.util.Optional;
 
@@ -71,12 +68,7 @@ public record Credentials(
 
   /** A hash by which two processes compare their credentials. It must not be stored or logged. */
   public String digest() {
-    try {
-      byte[] text = String.join("\0", user, authSource, password).getBytes(StandardCharsets.UTF_8);
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java runtime has SHA-256", e);
-    }
+    return Sha256.of(String.join("\0", user, authSource, password));
   }
 
   /** The same for the driver. */

@@ -1,7 +1,7 @@
 package io.setkeeper.mongodb.tls;
 
+import io.setkeeper.core.state.Sha256;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.security.cert.CertPathBuilder;
 import java.security.cert.CertStore;
 import java.security.cert.Certificate;
@@ -14,7 +14,6 @@ import java.security.cert.X509CertSelector;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -49,7 +48,7 @@ public final class CertificateReader {
     return chain.getFirst() instanceof X509Certificate own
         ? Optional.of(
             new CertificateView(
-                sha256(own.getEncoded()),
+                Sha256.of(own.getEncoded()),
                 own.getSubjectX500Principal().getName(),
                 names(own),
                 authority(own, chain, trusted),
@@ -75,7 +74,8 @@ public final class CertificateReader {
       }
       return CertPathBuilder.getInstance("PKIX").build(parameters)
               instanceof PKIXCertPathBuilderResult path
-          ? Optional.of(sha256(path.getTrustAnchor().getTrustedCert().getPublicKey().getEncoded()))
+          ? Optional.of(
+              Sha256.of(path.getTrustAnchor().getTrustedCert().getPublicKey().getEncoded()))
           : Optional.empty();
     } catch (GeneralSecurityException | IllegalArgumentException e) {
       return Optional.empty();
@@ -98,10 +98,6 @@ public final class CertificateReader {
       }
     }
     return trusted;
-  }
-
-  private static String sha256(byte[] bytes) throws GeneralSecurityException {
-    return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
   }
 
   /** The search for a path from a trusted CA to a certificate. It ignores revocations. */

@@ -36,7 +36,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.IntPredicate;
-import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -142,8 +141,7 @@ record MaintainedSet(
   }
 
   private List<Replica> replicas() {
-    int first = set.view().firstOrdinal();
-    return IntStream.range(first, first + set.pods())
+    return set.ordinals()
         .mapToObj(this::replica)
         .filter(it ->
             !(set.snapshot().mongod(it.pod()) instanceof Mongod.InSet in

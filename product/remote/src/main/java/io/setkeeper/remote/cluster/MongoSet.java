@@ -195,11 +195,19 @@ public record MongoSet(
     return podNames().stream().map(this::hostName).toList();
   }
 
-  /** The pods that the StatefulSet wants, and at least its first one. */
+  /** The pods that the StatefulSet wants. */
+  public List<String> wantedPods() {
+    return IntStream.range(0, replicas).mapToObj(this::podName).toList();
+  }
+
+  /** The same, but at least its first one. */
   public List<String> podNames() {
-    return IntStream.range(0, Math.max(1, replicas))
-        .mapToObj(index -> name + "-" + (firstOrdinal + index))
-        .toList();
+    return replicas > 0 ? wantedPods() : List.of(podName(0));
+  }
+
+  /** The name of a pod, where the first one has the index 0. */
+  public String podName(int index) {
+    return name + "-" + (firstOrdinal + index);
   }
 
   private String hostName(String pod) {

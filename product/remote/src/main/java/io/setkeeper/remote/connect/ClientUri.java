@@ -19,8 +19,6 @@ import java.net.URLEncoder;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** The connection strings that clients get for a deployment. */
 public final class ClientUri {
@@ -123,13 +121,9 @@ public final class ClientUri {
   /** The routers' addresses. */
   public static List<MemberAddress> routers(ShardedCluster cluster) {
     return cluster.routers().stream()
-        .flatMap(set -> routerPods(set).flatMap(pod -> MemberAddress.parse(set.host(pod)).stream()))
+        .flatMap(set ->
+            set.wantedPods().stream().flatMap(pod -> MemberAddress.parse(set.host(pod)).stream()))
         .toList();
-  }
-
-  static Stream<String> routerPods(MongoSet routers) {
-    return IntStream.range(0, routers.replicas())
-        .mapToObj(index -> routers.name() + "-" + (routers.firstOrdinal() + index));
   }
 
   private static CommandException noPods(MongoSet set) {

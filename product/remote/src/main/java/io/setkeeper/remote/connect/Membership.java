@@ -63,7 +63,7 @@ record Membership(
     NavigableMap<MemberAddress, Optional<String>> routers = new TreeMap<>();
     before.map(Membership::pods).ifPresent(routers::putAll);
     Stream.concat(
-            ClientUri.routerPods(set),
+            set.wantedPods().stream(),
             pods.stream().filter(pod -> !pod.terminating()).map(Pod::name))
         .forEach(pod -> routers.put(address(HostPort.parse(set.host(pod))), Optional.of(pod)));
     return Optional.of(new Membership(cluster, routers, Optional.empty(), true));

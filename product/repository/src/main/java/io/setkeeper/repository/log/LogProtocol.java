@@ -1,15 +1,14 @@
 package io.setkeeper.repository.log;
 
+import io.setkeeper.core.state.Sha256;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.log.OplogEvent.Delivery;
 import io.setkeeper.repository.log.OplogEvent.EventType;
 import io.setkeeper.repository.log.OplogEvent.Origin;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HexFormat;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.bson.BSONException;
@@ -74,12 +73,7 @@ public final class LogProtocol {
   }
 
   private static String token(String password) {
-    try {
-      byte[] input = bytes("setkeeper backup log:" + password.strip());
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(input));
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException(e);
-    }
+    return Sha256.of("setkeeper backup log:" + password.strip());
   }
 
   /** The writer of an answer. */

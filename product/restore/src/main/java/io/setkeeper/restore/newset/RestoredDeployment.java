@@ -134,7 +134,7 @@ public final class RestoredDeployment {
    *     wait helps.
    */
   public boolean answers(StatusReader reader) {
-    String first = set().name() + "-" + set().firstOrdinal();
+    String first = set().podName(0);
     var _ = reader.read();
     if (!(reader.snapshot().mongod(first) instanceof Mongod.Unknown unknown)) {
       return true;

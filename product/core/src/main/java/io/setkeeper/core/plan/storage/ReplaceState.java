@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -93,7 +92,7 @@ public record ReplaceState(
         || !(snapshot.statefulSet() instanceof StatefulSetView.Known set)) {
       return Optional.empty();
     }
-    return IntStream.range(set.firstOrdinal(), set.firstOrdinal() + set.size())
+    return set.ordinals()
         .filter(it -> set.annotations().member(it).arbiter())
         .filter(it -> members().noneMatch(member -> ordinalOf(member).equals(OptionalInt.of(it))))
         .mapToObj(it -> set.name() + "-" + it)

@@ -8,7 +8,6 @@ import io.setkeeper.engine.progress.OperationProgress;
 import io.setkeeper.engine.progress.ProgressReason;
 import java.util.List;
 import java.util.function.IntPredicate;
-import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 
 /** The progress of the replacement of a member. Pure. */
@@ -18,8 +17,7 @@ public final class ReplaceProgress {
   /** The replacements that have begun, given the PVCs of the namespace. */
   public static List<OperationProgress> of(
       ObservedSet set, List<JsonNode> pvcs, IntPredicate ordinals) {
-    int first = set.view().firstOrdinal();
-    return IntStream.range(first, first + set.pods())
+    return set.ordinals()
         .filter(ordinals)
         .filter(ordinal -> set.isMarked(ordinal, OperationKind.MEMBER_REPLACEMENT))
         .mapToObj(ordinal -> of(set, ordinal, pvcs))
