@@ -45,7 +45,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 })
 @SuppressWarnings("NullAway.Init")
 class UpdateIT {
-  private static final String COMMIT = System.getProperty("e2e.updateFrom", "52c084b65");
+  private static final String COMMIT = System.getProperty("e2e.updateFrom", "d7d02c62f");
   private static final Page MANUAL = new Page("docs/operate/upgrade-setkeeper.md");
 
   private final Target target = Target.fromProperties();
@@ -109,14 +109,12 @@ class UpdateIT {
     holdTheRolloutAt(0);
     newCli.type(MANUAL.command("kubectl rollout status"));
     awaitOldPods();
-    moveTheRestoreTestIntoItsCronJob();
-    Instant underTheNewBuild = Backups.thisSecond();
-    shop.awaitArchive(underTheNewBuild);
+    // This restore test begins with a base backup of the older build.
+    Instant underTheNewBuild = backUp(newCli);
     restore(newCli, "new-restores-old", underTheOldBuild);
 
     long earliest = earliestRestorableSecond();
     oldCli.type("kubectl apply -f previous");
-    oldCli.type("kubectl delete cronjob shop-restore-test -n shop");
     oldCli.type(MANUAL.command("kubectl rollout status"));
     awaitOldPods("shop-0", "shop-1", "shop-2");
     var _ = backUp(oldCli);
@@ -144,17 +142,6 @@ class UpdateIT {
     Instant second = Backups.thisSecond();
     shop.awaitArchive(second);
     return second;
-  }
-
-  /** The first test of the CronJob begins with a base backup of the older build. */
-  private void moveTheRestoreTestIntoItsCronJob() {
-    newCli.type(
-        new Page("docs/backup/configure.md").command("setkeeper modernize .*--restore-test-job"));
-    newCli.type(MANUAL.command("kubectl apply"));
-    newCli.type(MANUAL.command("kubectl rollout status"));
-    awaitOldPods();
-    assertThat(newCli.type(MANUAL.command("setkeeper backup now")))
-        .contains("Started the restore test from the CronJob", "found identical data");
   }
 
   private long earliestRestorableSecond() {
