@@ -189,7 +189,7 @@ final class ClusterCommands implements AutoCloseable {
             "connect -- true",
             "backup list",
             "backup log",
-            "upgrade --to=8.3 --image=mongo:8.3 --dry-run",
+            "upgrade --to=8.3 --mongodb-image=mongo:8.3 --dry-run",
             "resize --storage=200Gi --dry-run",
             "spread --dry-run",
             "maintain --dry-run",

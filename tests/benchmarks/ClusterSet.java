@@ -119,7 +119,7 @@ final class ClusterSet implements AutoCloseable {
                 kubernetes.getKubernetesVersion().getMajor()
                     + "."
                     + kubernetes.getKubernetesVersion().getMinor().replaceAll("[^0-9].*", ""),
-                "--image",
+                "--sidecar-image",
                 "setkeeper/keeper:" + tag,
                 "--namespace",
                 namespace,

@@ -77,7 +77,12 @@ record ReferenceSet(Harness harness, ClusterSet cluster, Path directory) {
     Path output = Files.createTempDirectory(Files.createDirectories(directory), "manifests");
     List<String> command =
         new ArrayList<>(
-            List.of("create", NAME, "--mongodb=" + mongodImage, "--cpu=50m", "--output=" + output));
+            List.of(
+                "create",
+                NAME,
+                "--mongodb-image=" + mongodImage,
+                "--cpu=50m",
+                "--output-dir=" + output));
     command.addAll(options);
     setkeeper(command.toArray(String[]::new));
 

@@ -301,26 +301,18 @@ groups:
         setkeeper status --context CONTEXT -n {{ $labels.namespace }} {{ $labels.statefulset }}
         (docs/operate/monitoring.md, SetkeeperMemberLags)
 
-  # An oplog that is not full yet is short, too. The part after `or` is for older sidecars, which lack these metrics,
-  # and uses mongodb_exporter if it is there.
+  # An oplog that is not full yet is short, too.
   - alert: SetkeeperOplogShort
     expr: |-
       min by (cluster, namespace, statefulset) (
         label_replace(setkeeper_oplog_window_seconds and setkeeper_oplog_full == 1, "statefulset", "$1", "pod", "(.+)-[0-9]+")
       ) < 8 * 3600
-      or
-      (
-        mongodb_mongod_replset_oplog_head_timestamp - mongodb_mongod_replset_oplog_tail_timestamp < 8 * 3600
-        and changes(mongodb_mongod_replset_oplog_tail_timestamp[3h]) > 1
-      )
-      * on (cluster, namespace, job, instance) group_left (set)
-      (mongodb_mongod_replset_my_state >= bool 0)
     for: 15m
     labels:
       severity: warning
     annotations:
       summary: >-
-        The oplog of the replica set {{ $labels.namespace }}/{{ or $labels.statefulset $labels.set }} covers only
+        The oplog of the replica set {{ $labels.namespace }}/{{ $labels.statefulset }} covers only
         {{ $value | humanizeDuration }}
       description: >-
         A member that is unavailable for longer needs an initial sync. This command prints how to enlarge the oplog:

@@ -132,7 +132,7 @@ read the data, and it connects to the mongods as the sidecar does.
 
 {{/*
 The init container that seeds an empty member: the backup container with write access to the data. mongod waits for it, so the
-repository's Secrets are optional. The program recognizes it by SETKEEPER_SEED_UID. The arguments let an older one exit at once.
+repository's Secrets are optional. The program recognizes it by SETKEEPER_SEED_UID.
 */}}
 {{- define "setkeeper.seed" -}}
 {{- $seed := include "setkeeper.backup" . | fromYamlArray | first -}}
@@ -152,10 +152,12 @@ repository's Secrets are optional. The program recognizes it by SETKEEPER_SEED_U
 {{- $_ = set $seed.resources "requests" (set ($seed.resources.requests | default dict) "memory" (($.Values.mongod.resources.requests).memory | default .)) -}}
 {{- end -}}
 {{- range $seed.envFrom }}{{ $_ = set .secretRef "optional" true }}{{ end -}}
+{{- /* The program ignores arguments, but their removal would restart the pods. */ -}}
+{{- include "setkeeper.observe" . -}}
+{{- range dig "spec" "template" "spec" "initContainers" list .Live.set -}}
+{{- if and (eq .name "seed") .args }}{{ $_ = set $seed "args" .args }}{{ end -}}
+{{- end -}}
 - name: seed
-  args:
-  - install
-  - /opt/setkeeper
   {{- omit $seed "name" | toYaml | nindent 2 }}
 {{- end }}
 

@@ -29,10 +29,6 @@
     command:
     - /opt/setkeeper/java/bin/java
     - "@/opt/setkeeper/backup"
-    # They only let an older backup image exit at once.
-    args:
-    - install
-    - /opt/setkeeper
     workingDir: /work
     env:
     - name: SETKEEPER_SEED_UID

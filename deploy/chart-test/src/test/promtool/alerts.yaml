@@ -279,29 +279,6 @@ tests:
     exp_samples:
     - {labels: 'ALERTS{alertname="SetkeeperMemberLags", alertstate="firing", severity="warning", namespace="shop", pod="mongo-2", statefulset="mongo"}', value: 1}
 
-# The oplog of `busy` is full. That of `new` has never been full, and that of `again` not since its initial sync an hour ago.
-# `calm` is full, and goes back 20 hours.
-- name: a full oplog that covers less than eight hours is short
-  interval: 1m
-  input_series:
-  - {series: 'mongodb_mongod_replset_oplog_head_timestamp{namespace="shop", instance="busy"}', values: '100000+60x300'}
-  - {series: 'mongodb_mongod_replset_oplog_tail_timestamp{namespace="shop", instance="busy"}', values: '90000+60x300'}
-  - {series: 'mongodb_mongod_replset_my_state{namespace="shop", instance="busy", set="rs0"}', values: '2x300'}
-  - {series: 'mongodb_mongod_replset_oplog_head_timestamp{namespace="shop", instance="new"}', values: '100000+60x300'}
-  - {series: 'mongodb_mongod_replset_oplog_tail_timestamp{namespace="shop", instance="new"}', values: '100000x300'}
-  - {series: 'mongodb_mongod_replset_my_state{namespace="shop", instance="new", set="rs0"}', values: '1x300'}
-  - {series: 'mongodb_mongod_replset_oplog_head_timestamp{namespace="shop", instance="again"}', values: '100000+60x300'}
-  - {series: 'mongodb_mongod_replset_oplog_tail_timestamp{namespace="shop", instance="again"}', values: '10000x239 113000x60'}
-  - {series: 'mongodb_mongod_replset_my_state{namespace="shop", instance="again", set="rs0"}', values: '2x300'}
-  - {series: 'mongodb_mongod_replset_oplog_head_timestamp{namespace="shop", instance="calm"}', values: '100000+60x300'}
-  - {series: 'mongodb_mongod_replset_oplog_tail_timestamp{namespace="shop", instance="calm"}', values: '28000+60x300'}
-  - {series: 'mongodb_mongod_replset_my_state{namespace="shop", instance="calm", set="rs0"}', values: '2x300'}
-  promql_expr_test:
-  - expr: ALERTS{alertstate="firing"}
-    eval_time: 5h
-    exp_samples:
-    - {labels: 'ALERTS{alertname="SetkeeperOplogShort", alertstate="firing", severity="warning", namespace="shop", instance="busy", set="rs0"}', value: 1}
-
 - name: an order is pending when the survivor's sidecar does not carry it out
   interval: 1m
   input_series:

@@ -690,15 +690,11 @@ spec:
         - name: backup-program
           mountPath: "/program"
       # Fills an empty volume from the backups. After you change the container backup, run setkeeper modernize --in-place.
-      # The arguments only let an older backup image exit at once.
       - name: seed
         image: mongo:8.0
         command:
         - "/opt/setkeeper/java/bin/java"
         - "@/opt/setkeeper/backup"
-        args:
-        - install
-        - "/opt/setkeeper"
         workingDir: "/work"
         env:
         - name: SETKEEPER_SEED_UID
@@ -1642,15 +1638,11 @@ spec:
         - name: backup-program
           mountPath: "/program"
       # Fills an empty volume from the backups. After you change the container backup, run setkeeper modernize --in-place.
-      # The arguments only let an older backup image exit at once.
       - name: seed
         image: mongo:8.0
         command:
         - "/opt/setkeeper/java/bin/java"
         - "@/opt/setkeeper/backup"
-        args:
-        - install
-        - "/opt/setkeeper"
         workingDir: "/work"
         env:
         - name: SETKEEPER_SEED_UID

@@ -10,7 +10,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -68,27 +67,8 @@ final class CommandHelp extends Help {
   }
 
   @Override
-  public IOptionRenderer createDefaultOptionRenderer() {
-    IOptionRenderer standard = super.createDefaultOptionRenderer();
-    return (option, label, colors) -> standard.render(withAliasesLast(option), label, colors);
-  }
-
-  @Override
   public Comparator<OptionSpec> createDefaultOptionSort() {
-    return Comparator.comparing(it -> withAliasesLast(it).longestName());
-  }
-
-  /** An option is listed under its first long name. The others follow its description. */
-  private static OptionSpec withAliasesLast(OptionSpec option) {
-    List<String> aliases =
-        Stream.of(option.names()).filter(it -> it.startsWith("--")).skip(1).toList();
-    if (aliases.isEmpty()) {
-      return option;
-    }
-    return option.toBuilder()
-        .names(Stream.of(option.names()).filter(it -> !aliases.contains(it)).toArray(String[]::new))
-        .description(String.join(" ", option.description()), "Alias: " + String.join(", ", aliases))
-        .build();
+    return Comparator.comparing(OptionSpec::longestName);
   }
 
   /** The entries of this command and of its subcommands. */
@@ -105,10 +85,7 @@ final class CommandHelp extends Help {
         all.add(new Entry(group, parts[0], parts[1], new ArrayList<>()));
       }
     }
-    String own =
-        (commandSpec().qualifiedName() + " ")
-            .replaceFirst(".*setkeeper ", "")
-            .replace("backups", "backup list");
+    String own = (commandSpec().qualifiedName() + " ").replaceFirst(".*setkeeper ", "");
     return all.stream().filter(it -> (it.command() + " ").startsWith(own)).toList();
   }
 

@@ -2,7 +2,6 @@ package io.setkeeper.cli;
 
 import io.setkeeper.cli.backup.AtCommand;
 import io.setkeeper.cli.backup.BackupCommand;
-import io.setkeeper.cli.backup.BackupListCommand;
 import io.setkeeper.cli.backup.RehearseCommand;
 import io.setkeeper.cli.backup.RestoreCommand;
 import io.setkeeper.cli.backup.UndoCommand;
@@ -98,7 +97,6 @@ record Setkeeper(Environment environment) implements Streams.Root {
           ConnectCommand.class,
           KubeconfigCommand.class,
           BackupCommand.class,
-          BackupListCommand.class,
           UndoCommand.class,
           RestoreCommand.class,
           AtCommand.class,
@@ -149,9 +147,7 @@ record Setkeeper(Environment environment) implements Streams.Root {
   private static CommandLine parserOf(List<Class<?>> commands, Environment environment) {
     CommandLine root = new CommandLine(new Setkeeper(environment));
     for (Class<?> type : commands) {
-      CommandLine command = new CommandLine(type).setCommandName(name(type));
-      command.getCommandSpec().usageMessage().hidden(isHidden(type));
-      root.addSubcommand(command);
+      root.addSubcommand(new CommandLine(type));
     }
     addHelpOptions(root);
     return root.setHelpFactory(CommandHelp::new)
@@ -169,14 +165,11 @@ record Setkeeper(Environment environment) implements Streams.Root {
   }
 
   private static boolean isHidden(Class<?> command) {
-    return command == BackupListCommand.class || command.getAnnotation(Command.class).hidden();
+    return command.getAnnotation(Command.class).hidden();
   }
 
-  /** {@code backups} is an alias of {@code backup list}. */
   private static String name(Class<?> command) {
-    return command == BackupListCommand.class
-        ? "backups"
-        : command.getAnnotation(Command.class).name();
+    return command.getAnnotation(Command.class).name();
   }
 
   private static String version() {

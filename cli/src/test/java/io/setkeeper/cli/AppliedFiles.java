@@ -70,7 +70,7 @@ public final class AppliedFiles implements AutoCloseable {
                     "shop",
                     "--backup",
                     "s3:https://s3.example.com/b",
-                    "--image=setkeeper/keeper:1",
+                    "--sidecar-image=setkeeper/keeper:1",
                     "--mongodb-image=mongo:8.0.123",
                     "--backup-image=setkeeper/backup:1",
                     "-o",

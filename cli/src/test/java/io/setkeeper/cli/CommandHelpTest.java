@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -56,39 +55,6 @@ class CommandHelpTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "create, --image, --sidecar-image",
-    "modernize, --image, --sidecar-image",
-    "create, --mongodb, --mongodb-image",
-    "upgrade, --image, --mongodb-image",
-    "restore, --image, --mongodb-image",
-    "at, --image, --mongodb-image",
-    "restore, --members, --replicas",
-    "create, --output, --output-dir",
-    "modernize, --output, --output-dir",
-    "shard, --output, --output-dir",
-    "add shard, --output, --output-dir",
-    "resize, --class, --storage-class",
-    "create, --members, --replicas",
-    "add shard, --members, --replicas",
-    "up, --members, --replicas",
-    "scale, --members, --replicas",
-    "auth on, --shut-out, --ignore-clients",
-    "tls on, --shut-out, --ignore-clients",
-    "rotate password, --force, --ignore-clients"
-  })
-  void anAliasIsTheSameOption(String command, String alias, String name) {
-    assertThat(parse(command + " --help").findOption(alias).names()).contains(name);
-    assertThat(help(command)).containsSubsequence(name, "Alias: " + alias + "\n");
-  }
-
-  @Test
-  void backupsIsAnAliasOfBackupList() {
-    assertThat(parse("backups --from repo").userObject())
-        .hasSameClassAs(parse("backup list").userObject());
-  }
-
-  @ParameterizedTest
   @CsvSource({"120, PT2M", "120s, PT2M", "2m, PT2M", "1h30m, PT90M", "1d, PT24H"})
   void everyDurationHasTheSameSyntax(String text, Duration meant) {
     CommandSpec up = parse("up --timeout %1$s --backup-every %1$s".formatted(text));
@@ -98,7 +64,7 @@ class CommandHelpTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"text, false", "table, false", "json, true"})
+  @CsvSource({"text, false", "json, true"})
   void everyCommandAcceptsTheSameFormats(String word, boolean isJson) {
     assertThat(
             List.of(

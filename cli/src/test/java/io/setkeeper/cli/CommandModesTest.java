@@ -35,8 +35,9 @@ class CommandModesTest {
   }
 
   @Test
-  void aCallCountsForItsCommandAndItsOptionsByTheirPresentNames() {
-    assertThat(modes.usedBy(List.of("auth", "on", "-f", "shop", "--shut-out", "--timeout=1m")))
+  void aCallCountsForItsCommandAndItsOptionsByTheirLongNames() {
+    assertThat(
+            modes.usedBy(List.of("auth", "on", "-f", "shop", "--ignore-clients", "--timeout=1m")))
         .containsExactlyInAnyOrder(
             "auth on", "auth on --filename", "auth on --ignore-clients", "auth on --timeout");
     assertThat(modes.usedBy(List.of("up", "--", "status", "--auth"))).containsExactly("up");

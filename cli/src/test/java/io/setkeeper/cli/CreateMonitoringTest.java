@@ -43,7 +43,7 @@ class CreateMonitoringTest {
   }
 
   private int create(String options) {
-    return run("create shop -n shop --image=example.org/keeper:1 " + options + " -o");
+    return run("create shop -n shop --sidecar-image=example.org/keeper:1 " + options + " -o");
   }
 
   private List<JsonNode> written(String kind) throws IOException {

@@ -81,8 +81,6 @@ class ModuleRulesTest {
   /** The classes that may search for a phrase which Setkeeper itself writes. */
   private static final Set<String> MESSAGE_READERS =
       Set.of(
-          // The messages of older images
-          "LegacyRestoreLog",
           // Texts that released images store or send, and that therefore can't change
           "BackupFaults",
           "BackupProcedure",
@@ -657,7 +655,7 @@ class ModuleRulesTest {
     }
     Map<String, Set<String>> searches = MessageSearches.in(sources);
 
-    assertThat(searches).containsKey("LegacyRestoreLog");
+    assertThat(searches).containsKey("BackupFaults");
     assertThat(searches.entrySet())
         .filteredOn(it -> !MESSAGE_READERS.contains(it.getKey()))
         .as("Pass a value, such as a DiagnosticCode, instead of searching a message")

@@ -17,7 +17,13 @@ class MonitoringPageTest {
   void thePodMonitorAndItsPolicySelectTheSidecarsOfANewSet(@TempDir Path directory)
       throws IOException {
     String[] create = {
-      "create", "shop", "-n", "shop", "--image=example.org/keeper:1", "-o", directory.toString()
+      "create",
+      "shop",
+      "-n",
+      "shop",
+      "--sidecar-image=example.org/keeper:1",
+      "-o",
+      directory.toString()
     };
     InProcess.run(create).succeeded();
     JsonNode pod =

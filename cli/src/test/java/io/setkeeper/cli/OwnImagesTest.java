@@ -21,7 +21,7 @@ class OwnImagesTest {
         Stream.of(
             "modernize",
             "../examples/mongo",
-            "--image=" + SIDECAR,
+            "--sidecar-image=" + SIDECAR,
             "--backup=/backups",
             "-o=" + directory);
     return run(Stream.concat(args, Stream.of(more)).toArray(String[]::new));

@@ -28,7 +28,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** The commands that write and read the files of a sharded cluster. */
 class ShardedFilesTest {
-  private static final String IMAGE = "--image=example.org/a/keeper:1";
+  private static final String IMAGE = "--sidecar-image=example.org/a/keeper:1";
   private static final String BACKUP = "--backup=s3:https://s3.example.org/shop";
 
   @TempDir private static Path created = Path.of("");

@@ -42,7 +42,7 @@ import tools.jackson.databind.node.ObjectNode;
       "Without --from, it lists the backups of a replica set or a sharded cluster. "
           + KubernetesPermissions.WHICH_CLUSTER_TO_READ
     })
-public final class BackupListCommand implements Callable<Integer> {
+final class BackupListCommand implements Callable<Integer> {
   private static final String PERMISSIONS = "get and list on statefulsets.apps and pods";
 
   @Mixin private Streams streams = new Streams();

@@ -8,6 +8,7 @@ import io.setkeeper.remote.Environment;
 import io.setkeeper.restore.common.RestoreRequest;
 import io.setkeeper.restore.common.RestoreTime;
 import io.setkeeper.restore.repository.Overrides;
+import io.setkeeper.server.Dist;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
@@ -135,7 +136,7 @@ final class CopyOptions {
         all -> FromOption.select(all, set, Optional.empty()),
         inCluster,
         files,
-        overrides,
+        overrides.updatingTo(() -> Dist.ofProcess().version()),
         restore);
   }
 }

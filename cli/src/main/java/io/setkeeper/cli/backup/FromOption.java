@@ -430,10 +430,11 @@ final class FromOption {
 
   private Overrides overrides() {
     return new Overrides(
-        storageClass,
-        sidecarImage,
-        backupImage.or(() -> sidecarImage.map(FromOption::backupImageBeside)),
-        anyNode);
+            storageClass,
+            sidecarImage,
+            backupImage.or(() -> sidecarImage.map(FromOption::backupImageBeside)),
+            anyNode)
+        .updatingTo(() -> Dist.ofProcess().version());
   }
 
   static String backupImageBeside(String sidecar) {

@@ -45,7 +45,7 @@ public final class RestoreCommand implements Callable<Integer> {
   private Optional<String> to = Optional.empty();
 
   @Option(
-      names = {"--replicas", "--members"},
+      names = "--replicas",
       paramLabel = "N",
       description =
           "The number of members. The default is the old set's, or 3 if that is scaled to 0.")

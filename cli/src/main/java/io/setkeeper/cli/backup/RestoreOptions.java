@@ -47,7 +47,7 @@ final class RestoreOptions {
   private static final int MOST_MEMBERS = 50;
 
   @Option(
-      names = {"--mongodb-image", "--image"},
+      names = "--mongodb-image",
       paramLabel = "IMAGE",
       description =
           "The image of the restored mongods, if the replica set's own is too new for the target"

@@ -42,7 +42,7 @@ public final class ResizeCommand implements Callable<Integer> {
   private boolean recreate;
 
   @Option(
-      names = {"--storage-class", "--class"},
+      names = "--storage-class",
       paramLabel = "NAME",
       description = "The StorageClass of the new volumes. By default, that of the current ones.")
   private Optional<String> storageClass = Optional.empty();

@@ -41,11 +41,7 @@ public final class ScaleCommand implements Callable<Integer> {
   @Parameters(paramLabel = "statefulset/NAME", description = "For example statefulset/mongo.")
   private String target = "";
 
-  @Option(
-      names = {"--replicas", "--members"},
-      required = true,
-      paramLabel = "N",
-      description = "0 to 50.")
+  @Option(names = "--replicas", required = true, paramLabel = "N", description = "0 to 50.")
   private int replicas;
 
   @Option(names = "--dry-run", description = "Prints the notes and warnings, and changes nothing.")

@@ -47,7 +47,7 @@ public final class ShardCommand implements Callable<Integer> {
   private Optional<Integer> routers = Optional.empty();
 
   @Option(
-      names = {"-o", "--output-dir", "--output"},
+      names = {"-o", "--output-dir"},
       paramLabel = "DIR",
       description =
           "The directory for the cluster's manifests. The default is that of -f, or else STATEFULSET-cluster.")

@@ -57,7 +57,7 @@ public final class UpgradeCommand implements Callable<Integer> {
   private boolean back;
 
   @Option(
-      names = {"--mongodb-image", "--image"},
+      names = "--mongodb-image",
       paramLabel = "IMAGE",
       description =
           "The image for the target version. By default, the current image with another tag.")

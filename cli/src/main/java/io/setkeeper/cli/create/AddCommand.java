@@ -63,7 +63,7 @@ public final class AddCommand {
     private List<String> paths = List.of();
 
     @Option(
-        names = {"-o", "--output-dir", "--output"},
+        names = {"-o", "--output-dir"},
         paramLabel = "DIR",
         description =
             "The directory for the file. The default is that of -f, or else the current one.")
@@ -76,7 +76,7 @@ public final class AddCommand {
     private Optional<Integer> number = Optional.empty();
 
     @Option(
-        names = {"--replicas", "--members"},
+        names = "--replicas",
         paramLabel = "N",
         description = "The number of its members. The default is that of the last shard.")
     private Optional<Integer> replicas = Optional.empty();

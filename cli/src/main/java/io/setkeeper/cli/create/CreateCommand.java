@@ -77,7 +77,7 @@ public final class CreateCommand implements Callable<Integer> {
   private String name = "";
 
   @Option(
-      names = {"-o", "--output-dir", "--output"},
+      names = {"-o", "--output-dir"},
       paramLabel = "DIR",
       description = "The directory for the files. None of them may exist yet. The default is NAME.")
   private Optional<Path> output = Optional.empty();

@@ -19,13 +19,13 @@ final class MemberOptions {
   private static final int MOST_PARTS = 50;
 
   @Option(
-      names = {"--replicas", "--members"},
+      names = "--replicas",
       paramLabel = "N",
       description = "The number of members. The default is 3.")
   private int replicas = 3;
 
   @Option(
-      names = {"--mongodb-image", "--mongodb"},
+      names = "--mongodb-image",
       paramLabel = "VERSION|IMAGE",
       description =
           "A version of the image mongo, or another image. The default is ${DEFAULT-VALUE}.")

@@ -64,7 +64,7 @@ public final class ModernizeCommand implements Callable<Integer> {
   private List<String> paths = List.of();
 
   @Option(
-      names = {"-o", "--output-dir", "--output"},
+      names = {"-o", "--output-dir"},
       paramLabel = "DIR",
       description =
           "Writes the files to this directory, under the same names. None of them may exist yet.")

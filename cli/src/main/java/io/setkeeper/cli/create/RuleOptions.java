@@ -34,7 +34,7 @@ final class RuleOptions {
   @Mixin private KubeconfigOption kubeconfig = new KubeconfigOption();
 
   @Option(
-      names = {"--sidecar-image", "--image"},
+      names = "--sidecar-image",
       paramLabel = "IMAGE",
       description =
           "The sidecar's image. By default, a new sidecar gets the image of this"

@@ -7,7 +7,7 @@ public final class FormatOption {
   @Option(
       names = {"-o", "--output"},
       paramLabel = "text|json",
-      description = "The output format. table is an alias of text.")
+      description = "The output format.")
   private OutputFormat format = OutputFormat.text;
 
   public boolean isJson() {
@@ -17,8 +17,6 @@ public final class FormatOption {
   /** The values of {@code --output}. */
   enum OutputFormat {
     text,
-    /** The same as {@link #text}. */
-    table,
     json
   }
 }

@@ -21,7 +21,7 @@ final class DeploymentOptions {
   @Mixin private BackupKeepOption keep = new BackupKeepOption();
 
   @Option(
-      names = {"--replicas", "--members"},
+      names = "--replicas",
       paramLabel = "N",
       description =
           "The number of members of a new replica set, or of each shard, instead of the file's. The"

@@ -34,7 +34,7 @@ final class AuthOnCommand implements Callable<Integer> {
   private boolean require;
 
   @Option(
-      names = {"--ignore-clients", "--shut-out"},
+      names = "--ignore-clients",
       description = "With --require: continues even if unauthenticated clients are connected.")
   private boolean shutOut;
 

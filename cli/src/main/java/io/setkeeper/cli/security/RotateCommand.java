@@ -93,7 +93,7 @@ public final class RotateCommand {
     private boolean finish;
 
     @Option(
-        names = {"--ignore-clients", "--force"},
+        names = "--ignore-clients",
         description = "Drops the previous user even if clients may still use it.")
     private boolean force;
 

@@ -55,7 +55,7 @@ final class TlsOnCommand implements Callable<Integer> {
   private boolean require;
 
   @Option(
-      names = {"--ignore-clients", "--shut-out"},
+      names = "--ignore-clients",
       description = "With --require: continues even if clients are connected without TLS.")
   private boolean shutOut;
 

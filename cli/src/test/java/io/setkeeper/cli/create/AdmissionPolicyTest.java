@@ -130,7 +130,7 @@ class AdmissionPolicyTest {
             "create",
             name,
             "--output-dir=" + directory.resolve(name),
-            "--image=example.org/a/keeper:1",
+            "--sidecar-image=example.org/a/keeper:1",
             option)
         .out();
   }

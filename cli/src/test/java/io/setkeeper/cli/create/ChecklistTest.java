@@ -33,7 +33,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** What {@code create} chooses for a cluster, and what {@code check} says about it. */
 class ChecklistTest {
   private static final String CREATE =
-      "setkeeper create shop -n shop --image " + FakeCloud.SIDECAR + " ";
+      "setkeeper create shop -n shop --sidecar-image " + FakeCloud.SIDECAR + " ";
   private static final String BACKUP = "--backup s3:s3.example.org/shop ";
   private static final String CHECK = "setkeeper check shop -n shop --context prod";
 

@@ -44,7 +44,7 @@ class CloudIdentityTest {
 
   private Run create(String name, String options) {
     String words =
-        "create shop -n shop --image=example.org/a/keeper:1 -o %s %s"
+        "create shop -n shop --sidecar-image=example.org/a/keeper:1 -o %s %s"
             .formatted(directory.resolve(name), options);
     return run(words.split(" ", -1));
   }
@@ -110,7 +110,7 @@ class CloudIdentityTest {
             "modernize",
             "--in-place",
             path,
-            "--image=example.org/a/keeper:1",
+            "--sidecar-image=example.org/a/keeper:1",
             "--backup-identity=gke:acme-prod");
 
     Run modernized = run(words);

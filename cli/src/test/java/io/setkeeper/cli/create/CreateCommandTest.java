@@ -36,13 +36,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 class CreateCommandTest {
-  private static final String IMAGE = "--image=example.org/a/keeper:1";
+  private static final String IMAGE = "--sidecar-image=example.org/a/keeper:1";
   private static final String BACKUP = "--backup=s3:https://s3.example.org/shop";
 
   @TempDir private Path directory = Path.of("");
 
   private Run create(String given) {
-    String words = given.contains("--image=") ? given : given + " " + IMAGE;
+    String words = given.contains("--sidecar-image=") ? given : given + " " + IMAGE;
     return run(
         Stream.concat(
                 Stream.of("create", "-o", directory.toString()), Stream.of(words.split(" ", -1)))
@@ -73,7 +73,7 @@ class CreateCommandTest {
         "shop --storage-class=ssd --image-pull-secret=a" + " --cert-manager",
         "shop --mongodb-image=percona/percona-server-mongodb:8.0 --cluster-issuer=ca " + BACKUP,
         "shop --kubernetes=1.34 --backup-snapshots=csi --backup-ca=s3 --issuer=ca " + BACKUP,
-        "shop --members=5 --external=shop-{ordinal}.example.org:27017 --cert-manager",
+        "shop --replicas=5 --external=shop-{ordinal}.example.org:27017 --cert-manager",
         "shop --external=db.example.org:{30000+ordinal} --roles=dbOwner,read@other --issuer=ca"
       })
   void checkFindsNothingAndModernizeChangesNothing(String words) {
@@ -291,7 +291,7 @@ class CreateCommandTest {
               shop --cpu=0 | --cpu
               shop --mongodb-image=8 | follows each new MongoDB version
               shop --mongodb-image=4.4 | from 5.0 on
-              shop --image=mongo:8.0 | --mongodb-image mongo:8.0
+              shop --sidecar-image=mongo:8.0 | --mongodb-image mongo:8.0
               shop --roles=readwrite | readWrite
               shop --user=a:b | username
               shop --database=a.b | database
@@ -359,7 +359,7 @@ class CreateCommandTest {
               "modernize",
               "--in-place",
               files,
-              "--image=example.org/a/keeper:1",
+              "--sidecar-image=example.org/a/keeper:1",
               "--restore-test-volume",
               tooSmall)
           .succeeded();
@@ -379,7 +379,7 @@ class CreateCommandTest {
               "modernize",
               "--in-place",
               files,
-              "--image=example.org/a/keeper:1",
+              "--sidecar-image=example.org/a/keeper:1",
               "--backup-work-volume",
               tooSmall)
           .succeeded();
@@ -389,7 +389,7 @@ class CreateCommandTest {
             "modernize",
             "--in-place",
             files,
-            "--image=example.org/a/keeper:1",
+            "--sidecar-image=example.org/a/keeper:1",
             "--backup-work-volume",
             "150Gi")
         .succeeded();
@@ -400,10 +400,16 @@ class CreateCommandTest {
   void checkNamesTheOptionThatTheBackupsOfOneMemberLack() {
     String files = directory.toString();
     create("shop --replicas=1").succeeded();
-    run("modernize", "--in-place", files, "--image=example.org/a/keeper:1", BACKUP).succeeded();
+    run("modernize", "--in-place", files, "--sidecar-image=example.org/a/keeper:1", BACKUP)
+        .succeeded();
     assertThat(run("check", files).out()).contains("--backup-pause-writes");
 
-    run("modernize", "--in-place", files, "--image=example.org/a/keeper:1", "--backup-pause-writes")
+    run(
+            "modernize",
+            "--in-place",
+            files,
+            "--sidecar-image=example.org/a/keeper:1",
+            "--backup-pause-writes")
         .succeeded();
     assertThat(run("check", files).out()).doesNotContain("--backup-pause-writes");
   }

@@ -180,7 +180,7 @@ final class FakeCloud implements AutoCloseable {
       words.set(1, path(words.get(1)).toString());
     } else if (words.getFirst().equals("modernize")) {
       // Only a built distribution has a default image.
-      words.add("--image=" + SIDECAR);
+      words.add("--sidecar-image=" + SIDECAR);
     }
     if (words.contains("--context") && !words.contains("--kubeconfig")) {
       words.add("--kubeconfig=" + api.kubeconfig(directory));

@@ -201,7 +201,8 @@ class LiveChecksTest {
   private Run run(String... given) throws IOException {
     List<String> words = new ArrayList<>(List.of(given));
     words.addAll(
-        List.of("--image=example.org/a/keeper:1", "--kubeconfig=" + api.kubeconfig(directory)));
+        List.of(
+            "--sidecar-image=example.org/a/keeper:1", "--kubeconfig=" + api.kubeconfig(directory)));
     return InProcess.run(words);
   }
 }

@@ -35,7 +35,8 @@ class ModernizeAdditionsTest {
   @TempDir private Path directory = Path.of("");
 
   private Run run(String words, String files) {
-    String line = words.replaceFirst("^(create|modernize) ", "$0--image=example.org/a/keeper:1 ");
+    String line =
+        words.replaceFirst("^(create|modernize) ", "$0--sidecar-image=example.org/a/keeper:1 ");
     return InProcess.run(
         Stream.concat(
                 Stream.of(line.split(" +", -1)), Stream.of(directory.resolve(files).toString()))

@@ -41,7 +41,8 @@ class ModernizeCommandTest {
   private int run(String... args) {
     out = new StringWriter();
     err = new StringWriter();
-    List<String> all = new ArrayList<>(List.of("modernize", "--image", "setkeeper/keeper:1.0"));
+    List<String> all =
+        new ArrayList<>(List.of("modernize", "--sidecar-image", "setkeeper/keeper:1.0"));
     all.addAll(List.of(args));
     return Main.run(
         all.toArray(String[]::new), new PrintWriter(out, true), new PrintWriter(err, true));

@@ -35,7 +35,7 @@ class NeighboursTest {
   private String checkAfter(Consumer<ObjectNode> change) throws IOException {
     Path file = directory.resolve("statefulset.yaml");
     if (!Files.exists(file)) {
-      create("--image=example.org/a/keeper:1");
+      create("--sidecar-image=example.org/a/keeper:1");
     }
     ObjectNode set =
         new Bundle(List.of(ParsedFile.of("set.yaml", Files.readString(file))), "prod")
@@ -99,7 +99,7 @@ class NeighboursTest {
 
   @Test
   void aBackupImageThatLosesTheDigestOfTheSidecarsIsNamed() {
-    assertThat(create("--image=example.org/a/keeper:1@sha256:ab").all())
+    assertThat(create("--sidecar-image=example.org/a/keeper:1@sha256:ab").all())
         .contains("pinned by its digest, but example.org/a/backup:1");
   }
 }

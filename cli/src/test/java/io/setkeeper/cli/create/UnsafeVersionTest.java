@@ -24,7 +24,10 @@ class UnsafeVersionTest {
 
   private Run create(String options) {
     String words =
-        "create shop -n prod --image=example.org/a/keeper:1 -o " + directory + " " + options;
+        "create shop -n prod --sidecar-image=example.org/a/keeper:1 -o "
+            + directory
+            + " "
+            + options;
     return run(words.split(" +", 0)).succeeded();
   }
 
@@ -43,7 +46,8 @@ class UnsafeVersionTest {
 
   @Test
   void aVersionThatLeaksMemoryIsWrittenWithAWarningAndCheckNamesItsUpgrade() {
-    assertThat(create("--mongodb=8.0.4").err()).contains(MEMORY_LEAK, KnownImages.DEFAULT_MONGOD);
+    assertThat(create("--mongodb-image=8.0.4").err())
+        .contains(MEMORY_LEAK, KnownImages.DEFAULT_MONGOD);
 
     assertThat(check())
         .startsWith("WARNING")
@@ -83,14 +87,14 @@ class UnsafeVersionTest {
 
   @Test
   void aShardedClusterHasOneWarning() {
-    create("--mongodb=8.0.4 --shards=2");
+    create("--mongodb-image=8.0.4 --shards=2");
 
     assertThat(check()).containsOnlyOnce("[unsafe-version]").contains(" cluster/shop -n prod");
   }
 
   @Test
   void thePrintedAnnotationAcknowledgesTheWarning() throws IOException {
-    create("--mongodb=6.0.16");
+    create("--mongodb-image=6.0.16");
     String annotation = check().strip().replaceFirst("(?s).*each StatefulSet: ", "");
 
     Path file = directory.resolve("statefulset.yaml");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The test of an upgrade, for which the chart reads the StatefulSet in the cluster. */
@@ -74,6 +75,25 @@ class UpgradeTest {
     assertThat(upgraded.image()).isEqualTo("mongo");
     assertThat(upgraded.notes()).contains("has no version tag");
     assertThat(Release.installed(EIGHT).notes()).doesNotContain("has no version tag");
+  }
+
+  @Test
+  void aSeedContainerKeepsItsArgumentsSoThatNoPodRestarts() {
+    Release release = Release.installed("backup.secret=b");
+    JsonNode template = release.statefulSet().at("/spec/template");
+    ObjectNode seed =
+        template
+            .at("/spec/initContainers")
+            .valueStream()
+            .filter(it -> it.path("name").asString().equals("seed"))
+            .findFirst()
+            .orElseThrow()
+            .asObject();
+    assertThat(seed.has("args")).isFalse();
+    seed.putArray("args").add("install").add("/opt/setkeeper");
+
+    assertThat(release.upgrade("backup.secret=b").statefulSet().at("/spec/template"))
+        .isEqualTo(template);
   }
 
   @Test

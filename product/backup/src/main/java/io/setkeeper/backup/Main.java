@@ -56,7 +56,7 @@ public final class Main {
       throws InterruptedException {
 
     Optional<SnapshotJob> job = SnapshotJob.of(arguments);
-    // The container seed has the arguments of an installation, which an older program ends at once.
+    // This comes first, because the container seed may have the arguments of an installation.
     if (settings.environment().containsKey("SETKEEPER_SEED_UID")) {
       untilAskedToEnd(new SeedJob(settings, work, System.out::println)::run);
     } else if (arguments.size() == 2 && arguments.getFirst().equals(INSTALL)) {

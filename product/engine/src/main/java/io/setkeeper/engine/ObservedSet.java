@@ -223,18 +223,6 @@ public record ObservedSet(
     return podObjects.stream().map(pod -> new PodTemplate(pod.path("spec"), configMaps));
   }
 
-  /**
-   * The names of the ready pods whose sidecar lacks a capability. The sidecar of a pod that is not
-   * ready may not have reported its capabilities yet.
-   */
-  public List<String> podsWithout(String capability) {
-    return podObjects.stream()
-        .map(PodObject::new)
-        .filter(pod -> pod.isReady() && !pod.hasCapability(capability))
-        .map(PodObject::name)
-        .toList();
-  }
-
   public boolean isRollingOut() {
     return rollOut().isPresent();
   }

@@ -1,6 +1,5 @@
 package io.setkeeper.engine;
 
-import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.mongodb.connection.MongodAccess;
@@ -39,7 +38,7 @@ public final class ProcedureFixture implements AutoCloseable {
   private final KubeContext context;
   private final Kube kube;
 
-  /** Starts without objects. The sidecars of new pods have all capabilities. */
+  /** Starts without objects. */
   public ProcedureFixture() {
     try (TempDirectory directory = TempDirectory.create("trial-")) {
       Path kubeconfig = api.kubeconfig(directory.path());
@@ -49,11 +48,6 @@ public final class ProcedureFixture implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    controller.admitting(pod -> {
-      Json.with(pod, "metadata", "annotations")
-          .put(Annotations.CAPABILITIES, "drain-writes,shards");
-      return true;
-    });
   }
 
   public FakeApi api() {

@@ -154,7 +154,6 @@ final class RollbackReporter implements ControlLoop.Listener {
         || outputs.publish().apply(all) instanceof Outcome.Done;
   }
 
-  /** Older versions can't read a history with a new kind of mark, so this one is an action. */
   private void announce(RolledBackWrites writes, String directory) {
     String files =
         writes.hasFiles() ? "the documents are in " + directory : "mongod saved no documents";

@@ -37,7 +37,6 @@ import io.setkeeper.kubernetes.OwnerResolver;
 import io.setkeeper.kubernetes.StatefulSetReader;
 import io.setkeeper.kubernetes.snapshot.RestoreTestPods;
 import io.setkeeper.kubernetes.snapshot.VolumeSnapshots;
-import io.setkeeper.manifests.template.RestartProbe;
 import io.setkeeper.mongodb.ConnectedClient;
 import io.setkeeper.mongodb.backup.BackupReport;
 import io.setkeeper.mongodb.backup.SidecarPaths;
@@ -181,7 +180,6 @@ final class Sidecar {
             entry(
                 PeerRequirement.PATH,
                 text -> foreignMembers.testOtherSite(text, settings.access())),
-            entry(RestartProbe.HTTP_PATH, restarts),
             entry(MemberReport.PATH, text -> reports.receive(text)),
             entry(
                 ConnectedClient.PATH,

@@ -16,7 +16,6 @@ import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.template.ConfigMaps;
-import io.setkeeper.manifests.template.SidecarContract;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +27,10 @@ public final class OwnPod {
    * The label for the member's role. A Service that selects {@code primary} follows the primary.
    */
   public static final String ROLE = Labels.ROLE;
+
+  /** Every supported sidecar has these features. Scripts and other builds of the CLI read them. */
+  private static final String CAPABILITIES =
+      "drain-writes,shards,hold-removal,standby,restart-pipe";
 
   private final NamespacedApi api;
   private final String name;
@@ -102,19 +105,9 @@ public final class OwnPod {
     return DiskFailovers.parse(Meta.annotation(pod.tree(), Annotations.DISK_FAILOVERS));
   }
 
-  /**
-   * Writes the status and the sidecar's capabilities on the pod. An older admission policy refuses
-   * the failovers, which must not keep the role from being written.
-   */
+  /** Writes the status and the sidecar's capabilities on the pod. */
   public Outcome publish(Status status) {
     String failovers = status.failovers().text();
-    Outcome outcome = publish(status, failovers);
-    return outcome instanceof Outcome.Refused && !failovers.isEmpty()
-        ? publish(status, "")
-        : outcome;
-  }
-
-  private Outcome publish(Status status, String failovers) {
     return merge(
         Map.of(
             "labels",
@@ -129,15 +122,7 @@ public final class OwnPod {
                 .put(
                     Annotations.CONDITION,
                     status.condition().map(MemberCondition::text).orElse(null))
-                .put(
-                    Annotations.CAPABILITIES,
-                    String.join(
-                        ",",
-                        SidecarContract.DRAINS_WRITES,
-                        SidecarContract.COORDINATES_SHARDS,
-                        SidecarContract.HOLDS_REMOVAL,
-                        SidecarContract.STANDBY,
-                        SidecarContract.RESTART_PIPE))));
+                .put(Annotations.CAPABILITIES, CAPABILITIES)));
   }
 
   /** Writes the report for {@code status} on the pod. */

@@ -184,6 +184,6 @@ public record UserReport(UserAnnotations annotations, long term, UsersView view)
             new UsersView.Pending(
                 term < 0
                     ? "their state is unknown until a primary answers"
-                    : "the primary's sidecar has not reported them yet; if this persists, update the sidecar's image"));
+                    : "the primary's sidecar has not reported them yet"));
   }
 }

@@ -60,8 +60,7 @@ public enum CheckCode implements DiagnosticCode {
   QUOTED_VALUE("A number or boolean is written as a string"),
   RELOADER("Reloader restarts the pods when Setkeeper changes a ConfigMap or Secret"),
   REMOVED_OPTION("This MongoDB version no longer accepts an option"),
-  RESTART_PROBE(
-      "The restart probe looks like a reverse shell, can't open its pipe, or needs a newer sidecar"),
+  RESTART_PROBE("The restart probe can't open its pipe"),
   ROUTER_SERVICE("A Service load-balances routers without session affinity"),
   SECOND_INITIATOR("A hook, Job, init container or image also initiates the set"),
   SECRET_IN_GIT("A Secret has credentials in a file that Git tracks or would add"),

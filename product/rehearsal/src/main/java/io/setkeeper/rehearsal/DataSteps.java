@@ -29,7 +29,10 @@ final class DataSteps {
     return pod.member().filter(it -> it.authMode() == AuthMode.REQUIRED).isPresent();
   }
 
-  /** The restoring pods have done this before mongod listened, unless their image is older. */
+  /**
+   * The restoring pods have done this before mongod listened. It is repeated, because the user may
+   * choose their image.
+   */
   StepReport replacePasswords(RunningCopy copy) throws InterruptedException {
     if (!requiresAuth(
         MongoSet.template(copy.kube(), copy.statefulSet(copy.deployment().users())))) {

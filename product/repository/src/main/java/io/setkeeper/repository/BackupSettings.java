@@ -59,25 +59,20 @@ public record BackupSettings(Map<String, String> environment) {
 
   /**
    * The target as {@code before:SECONDS,INCREMENT}, or with a replica set. It replaces {@link
-   * #RESTORE_TO}, so that an earlier version fails instead of restoring the whole second, with the
-   * accident.
+   * #RESTORE_TO}.
    */
   public static final String RESTORE_BEFORE = "SETKEEPER_RESTORE_BEFORE";
 
   /**
    * Replaces {@link #RESTORE_TO} or {@link #RESTORE_BEFORE} in a restore from an isolated
-   * repository. An earlier version then fails, instead of ignoring the cutoff.
+   * repository.
    */
   public static final String RESTORE_RECEIVED_TO = "SETKEEPER_RESTORE_RECEIVED_TO";
 
   /** The first member of the restored set, as {@code host:port}. */
   public static final String RESTORE_AS = "SETKEEPER_RESTORE_AS";
 
-  /**
-   * Replaces {@link #RESTORE_AS} in the restore of a cluster, so that an earlier version fails.
-   * That would leave the original's addresses in a shard, which would then take the original's
-   * place.
-   */
+  /** Replaces {@link #RESTORE_AS} in the restore of a sharded cluster. */
   public static final String RESTORE_PART_AS = "SETKEEPER_RESTORE_PART_AS";
 
   /** {@code true} if the restored member must refuse writes. */
@@ -162,7 +157,7 @@ public record BackupSettings(Map<String, String> environment) {
         .filter(it -> !it.isEmpty());
   }
 
-  /** The options of a restored member. An older CLI does not pass them. */
+  /** The options of a restored member. */
   public FileOptions fileOptions() {
     return FileOptions.parse(value(RestoreProtocol.FILE_OPTIONS, ""));
   }

@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 
 /**
  * A failure of a restore for which the CLI has a remedy. The backup process logs it in the line
- * before its message, and so it becomes part of the container's termination message. The message
- * stays last, because older CLIs read only that line.
+ * before its message, and so it becomes part of the container's termination message. The message is
+ * the last line.
  */
 public record RestoreFailure(Code code, List<String> facts) {
   /** The start of the line. The code and its facts follow, separated by tabs. */

@@ -63,21 +63,9 @@ public final class RestoreProtocol {
   /** The start of the message if a member's volume is left empty. */
   public static final String INITIAL_SYNC = "This member gets its data by initial sync from ";
 
-  /** The message if this mongod can't open the base backup, followed by the version that can. */
-  public static final String OTHER_RELEASE = "the copy for that second needs MongoDB ";
-
   /** The start of the message if the volume has data from elsewhere. */
   public static final String OTHER_DATA =
       "the volume has data that this restore did not write, so the member needs an empty one";
-
-  /** The message if the volume has data of unknown origin. */
-  public static final String HAS_DATA = "The volume has its data already";
-
-  /** The message if a sharded cluster can't be restored to the target time. The cause follows. */
-  public static final String UNSAFE = "the cluster can't be restored to that second: ";
-
-  /** The message if a component of a sharded cluster would be restored on its own. */
-  public static final String SHARDED_DATA = "the backup is of a shard or of config servers";
 
   private RestoreProtocol() {}
 }

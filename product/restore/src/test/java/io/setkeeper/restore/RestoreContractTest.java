@@ -310,17 +310,6 @@ class RestoreContractTest {
   }
 
   @Test
-  void anImageThatDoesNotKnowTheTargetsVariableFailsWithARemedy() {
-    assertContinues();
-    pod(
-        "'state': {'terminated': {'exitCode': 1, 'message': 'SETKEEPER_RESTORE_TO is not set'}}, 'restartCount': 1",
-        "");
-
-    RestoreReason why = isIsolated ? RestoreReason.NO_CUTOFF : RestoreReason.WHOLE_SECONDS_ONLY;
-    assertThat(run()).contains(StepResult.Blocked.refused(why.with()));
-  }
-
-  @Test
   void aRestoreIntoTheRunningSetIsNotResumedFromAnotherRepository() {
     assertContinues();
     source = isolated(live, "--from isolated --received-before @1800");

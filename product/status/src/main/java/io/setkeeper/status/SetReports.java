@@ -38,7 +38,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param kube a {@linkplain Kube#caching caching} client
  */
 public record SetReports(Kube kube, RuntimeTarget runtime, MongoSet set, InstantSource clock) {
-  /** Whether any pod has a report. Older sidecars write none. */
+  /** Whether any pod has a report. */
   public boolean exist() {
     return set.pods(kube).stream()
         .anyMatch(it -> !Meta.annotation(it, Annotations.MEMBER_REPORT).isEmpty());

@@ -75,7 +75,7 @@ record BackupImage(List<String> command, Path mongod, Releases others, RemoteBac
 
   @Override
   public Launch launch(ContainerRequest request) {
-    if (isInstallation(request) && !request.environment().containsKey(SidecarContract.SEED_UID)) {
+    if (isInstallation(request) && !isSeed(request)) {
       return nothing(request);
     }
     if (isLeftOut(request)) {
@@ -103,7 +103,7 @@ record BackupImage(List<String> command, Path mongod, Releases others, RemoteBac
 
   @Override
   public Optional<Archiver> archiver(ContainerRequest request) {
-    return request.args().isEmpty() && !isLeftOut(request)
+    return request.args().isEmpty() && !isSeed(request) && !isLeftOut(request)
         ? Optional.of(
             new Archiver(
                 request.directory().resolve(SetShutdown.FILE),
@@ -120,7 +120,7 @@ record BackupImage(List<String> command, Path mongod, Releases others, RemoteBac
   }
 
   private static Launch without(ContainerRequest request, String why) {
-    return isInstallation(request)
+    return isInstallation(request) || isSeed(request)
         ? nothing(request)
         : new Launch(
             Launch.Kind.NATIVE,
@@ -133,6 +133,10 @@ record BackupImage(List<String> command, Path mongod, Releases others, RemoteBac
   /** Whether the container only copies the program, which is on this machine already. */
   private static boolean isInstallation(ContainerRequest request) {
     return !request.args().isEmpty() && request.args().getFirst().equals("install");
+  }
+
+  private static boolean isSeed(ContainerRequest request) {
+    return request.environment().containsKey(SidecarContract.SEED_UID);
   }
 
   private static Launch nothing(ContainerRequest request) {

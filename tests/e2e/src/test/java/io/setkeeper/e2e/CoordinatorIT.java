@@ -98,8 +98,8 @@ class CoordinatorIT {
             "--shards=2",
             "--replicas=1",
             "--routers=1",
-            "--image=" + target.keeperImage(),
-            "--output=" + directory);
+            "--sidecar-image=" + target.keeperImage(),
+            "--output-dir=" + directory);
     config.kubectl().ok("create", "-f", directory.resolve("private/secrets.yaml").toString());
     change("shop-auth", Map.of("username", "keeper", "password", "first"));
     issueCertificate();

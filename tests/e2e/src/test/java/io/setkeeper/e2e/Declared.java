@@ -40,7 +40,7 @@ record Declared(TestSet set, Path directory) {
     Cli.launcher()
         .ok(
             "modernize",
-            "--image",
+            "--sidecar-image",
             set.target().keeperImage(),
             "-o",
             output.toString(),

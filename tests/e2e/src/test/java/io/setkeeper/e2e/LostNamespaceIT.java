@@ -91,7 +91,9 @@ class LostNamespaceIT {
 
   private JsonNode listed() {
     String json =
-        Cli.launcher().with(variables).ok("backups", "--from", bucket.address(), "-o", "json");
+        Cli.launcher()
+            .with(variables)
+            .ok("backup", "list", "--from", bucket.address(), "-o", "json");
     return JsonMapper.shared().readTree(json).at("/statefulSets/0");
   }
 

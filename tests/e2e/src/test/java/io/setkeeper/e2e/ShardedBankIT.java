@@ -192,7 +192,7 @@ class ShardedBankIT {
         TestSet.patiently("the proofs")
             .pollInterval(Duration.ofSeconds(10))
             .until(
-                () -> setkeeper.run("backups").out(),
+                () -> setkeeper.run("backup", "list").out(),
                 it -> !it.contains("No restore test yet for"));
     assertThat(said).contains("The last restore test of every replica set found identical data");
     TestSet.patiently("the copy and the proof in the history")

@@ -80,11 +80,11 @@ class ShardingIT {
             "--routers=1",
             "--database=" + Bank.DATABASE,
             "--roles=readWrite,clusterManager@admin",
-            "--image=" + target.keeperImage(),
-            "--mongodb=" + target.mongodImage(),
+            "--sidecar-image=" + target.keeperImage(),
+            "--mongodb-image=" + target.mongodImage(),
             "--cpu=50m",
             "--memory=1Gi",
-            "--output=" + directory);
+            "--output-dir=" + directory);
     target
         .kubectl()
         .ok(

@@ -79,7 +79,8 @@ class UpgradeIT {
         "an upgrade that stops",
         () -> {
           List<String> pods = set.uids();
-          assertThat(setkeeper.run("upgrade", "--to", next, "--image", NO_IMAGE + next).err())
+          assertThat(
+                  setkeeper.run("upgrade", "--to", next, "--mongodb-image", NO_IMAGE + next).err())
               .contains(NO_IMAGE + next + " can't be pulled");
           assertThat(set.uids()).isEqualTo(pods);
           assertThat(
@@ -92,7 +93,7 @@ class UpgradeIT {
 
           Run stopped =
               setkeeper.run(
-                  "upgrade", "--to", next, "--image", NO_IMAGE + next, "--no-image-check");
+                  "upgrade", "--to", next, "--mongodb-image", NO_IMAGE + next, "--no-image-check");
           assertThat(stopped.exitCode()).isNotZero();
           assertThat(stopped.err()).contains("has stopped", NO_IMAGE, "--back");
           assertThat(setkeeper.ok("upgrade", "--back")).contains("again");

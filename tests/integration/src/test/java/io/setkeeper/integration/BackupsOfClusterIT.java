@@ -48,11 +48,11 @@ class BackupsOfClusterIT {
       saveACopy(directory, variables);
       Cli setkeeper = cliOf(api, directory, variables);
 
-      assertThat(setkeeper.ok("backups"))
+      assertThat(setkeeper.ok("backup", "list"))
           .contains("statefulset/mongo of the namespace shop", "1, the latest from");
 
       var _ = api.forbidding(SECRET, "secrets is forbidden");
-      assertThat(setkeeper.ok("backups"))
+      assertThat(setkeeper.ok("backup", "list"))
           .contains("The Secret of the repository can't be read", "what the pods report");
     }
   }
@@ -69,7 +69,7 @@ class BackupsOfClusterIT {
               "AWS_SECRET_ACCESS_KEY", "key",
               "AWS_DEFAULT_REGION", "eu-west-1");
 
-      assertThat(cliOf(api, directory, variables).ok("backups"))
+      assertThat(cliOf(api, directory, variables).ok("backup", "list"))
           .contains("connection refused", "what the pods report")
           .doesNotContain("made no progress");
     }

@@ -53,7 +53,7 @@ class ClusterDayTwoIT {
             "--shards=1",
             "--replicas=1",
             "--routers=1",
-            "--mongodb=" + InstalledVersion.of(Need.FORMER_MONGOD),
+            "--mongodb-image=" + InstalledVersion.of(Need.FORMER_MONGOD),
             "-o",
             files);
     setkeeper.ok("up", "-d", "--mongod", Need.FORMER_MONGOD.program().toString(), "-f", files);

@@ -119,7 +119,7 @@ class ClusterUpgradeAndRestoreIT {
             "--shards=1",
             "--routers=1",
             "--replicas=" + members,
-            "--mongodb=" + InstalledVersion.of(mongod),
+            "--mongodb-image=" + InstalledVersion.of(mongod),
             "-o",
             manifests);
     Run up =

@@ -236,8 +236,8 @@ class SecuredRestoreIT {
         "--timeout=4m");
     assertThat(set.kubectl().ok("get", "secrets", "-n", "trial")).doesNotContain("mongo-backup");
     assertThat(set.orders().in("trial").ids()).containsExactly("wanted");
-    assertThat(setkeeper.ok("backups")).contains("what the pods report", "can be restored");
-    assertThat(setkeeper.bare().ok("backups", "--from", repository)).contains("format 2");
+    assertThat(setkeeper.ok("backup", "list")).contains("what the pods report", "can be restored");
+    assertThat(setkeeper.bare().ok("backup", "list", "--from", repository)).contains("format 2");
     set.kubectl().ok("delete", "namespace", "trial", "--wait=false");
   }
 

@@ -214,7 +214,7 @@ class ShardedRestoreIT {
             "default/" + SECOND + ": ",
             "Restore test passed");
     setkeeper.ok("down", "--volumes", "--force");
-    assertThat(setkeeper.ok("backups", "--from", repository))
+    assertThat(setkeeper.ok("backup", "list", "--from", repository))
         .contains("cluster/shop of the namespace default")
         .doesNotContain("FAILED");
 
@@ -276,7 +276,7 @@ class ShardedRestoreIT {
   }
 
   private JsonNode windows() {
-    String said = setkeeper.ok("backups", "-o", "json");
+    String said = setkeeper.ok("backup", "list", "-o", "json");
     return JsonMapper.shared()
         .readTree(said.substring(said.indexOf('{')))
         .at("/clusters/0/windows");

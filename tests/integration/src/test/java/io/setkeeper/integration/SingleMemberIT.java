@@ -54,7 +54,7 @@ class SingleMemberIT {
   @BeforeAll
   static void up() {
     String files = set.directory().resolve("shop").toString();
-    String former = "--mongodb=" + InstalledVersion.of(Need.FORMER_MONGOD);
+    String former = "--mongodb-image=" + InstalledVersion.of(Need.FORMER_MONGOD);
     setkeeper.bare().ok("create", "shop", "-n", "default", "--replicas=1", former, "-o", files);
     setkeeper.ok(
         "up", "--detach", "--timeout=180", "--mongod=" + Need.FORMER_MONGOD.program(), "-f", files);

@@ -62,7 +62,7 @@ class WorstDayIT {
     await()
         .atMost(Duration.ofMinutes(2))
         .pollInterval(Duration.ofSeconds(2))
-        .until(() -> production.cli().ok("backups").contains("format 2"));
+        .until(() -> production.cli().ok("backup", "list").contains("format 2"));
     production.cli().run("down", "--volumes", "--force");
   }
 
@@ -70,7 +70,8 @@ class WorstDayIT {
   @Order(1)
   void theRepositoryListsTheSetAndKeepsNoneOfItsSecrets() {
     JsonNode listed =
-        JsonMapper.shared().readTree(laptop.ok("backups", "--from", repository, "-o", "json"));
+        JsonMapper.shared()
+            .readTree(laptop.ok("backup", "list", "--from", repository, "-o", "json"));
 
     assertThat(listed.at("/statefulSets/0/name").asString()).isEqualTo("mongo");
     assertThat(listed.at("/statefulSets/0/replicaSets/0/windows")).isNotEmpty();

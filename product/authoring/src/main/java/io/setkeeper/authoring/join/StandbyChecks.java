@@ -14,7 +14,6 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.model.RoutableNames;
 import io.setkeeper.manifests.model.StatefulSetObject;
-import io.setkeeper.manifests.template.SidecarContract;
 import io.setkeeper.mongodb.survey.ServerSurvey.Replication;
 import io.setkeeper.remote.ShellWord;
 import io.setkeeper.remote.cluster.SituationReader;
@@ -114,23 +113,6 @@ record StandbyChecks(SourceWorkload workload, String cluster) {
         "It is paused, so its sidecars would not notice the standby",
         "Resume it, unless it is being moved, and remove the annotation from its manifests:\n  kubectl annotate %s %s-%s"
             .formatted(workload.address().arguments(), Annotations.PAUSED, cluster));
-  }
-
-  /** The obstacle of sidecars that would take the votes back after a switch. */
-  Optional<Diagnostic> outdatedSidecar(String image) {
-    return workload.runningPods().stream()
-        .map(PodObject::new)
-        .filter(it -> !it.hasCapability(SidecarContract.STANDBY))
-        .findFirst()
-        .map(it ->
-            JoinCode.STANDBY.error(
-                "The sidecar of its pod %s does not support a standby, or has not started yet"
-                    .formatted(it.name()),
-                "Upgrade its Setkeeper (docs/operate/upgrade-setkeeper.md):"
-                    + change("--sidecar-image", "keeper.image", image)
-                    + "\n  kubectl rollout status "
-                    + workload.address().arguments()
-                    + cluster));
   }
 
   /** The remaining steps that give the running members routable names. */

@@ -55,7 +55,6 @@ record StandbySetup(JoinRequest request, JoinSource source, NewSet set) implemen
   public List<Diagnostic> sidecarObstacles(SetkeeperSource managed, String cluster) {
     List<Diagnostic> found = new ArrayList<>();
     managed.unfinishedOperation("Finish that first.", cluster).ifPresent(found::add);
-    checks(cluster).outdatedSidecar(set.options().image()).ifPresent(found::add);
     if (managed.isPaused()) {
       found.add(checks(cluster).paused());
     }

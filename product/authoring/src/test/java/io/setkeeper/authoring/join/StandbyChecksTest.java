@@ -106,13 +106,11 @@ class StandbyChecksTest {
   void eachRemedyNamesTheContextOfTheActiveSite() {
     source.withTls();
     source.context = Optional.of("prod");
-    source.capabilities = "shards";
     annotations.put(Annotations.PAUSED, "true");
 
     assertThatThrownBy(source::join)
         .hasMessageContainingAll(
             "setkeeper.io/paused- --context prod",
-            "--sidecar-image setkeeper/keeper:1",
             "--member-names 'standby:old-{ordinal}.prod.example.org:27017'",
             "kubectl apply -f old --context prod",
             "rotate certificates statefulset/old -n legacy --context prod");

@@ -14,8 +14,8 @@ import java.util.function.Predicate;
 
 /**
  * The members that are not pods of this StatefulSet. This pod's sidecar knows them, and its last
- * answer holds while it is unavailable. Without any answer, as from a sidecar of an earlier
- * version, the members' names decide. The sidecar also knows which members are stalled.
+ * answer holds while it is unavailable. Without any answer, the members' names decide. The sidecar
+ * also knows which members are stalled.
  */
 final class ForeignMembers {
   private static final Duration REFRESH = Duration.ofSeconds(5);

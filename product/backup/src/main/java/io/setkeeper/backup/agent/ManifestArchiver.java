@@ -18,7 +18,6 @@ import io.setkeeper.repository.history.Descriptions;
 import io.setkeeper.repository.restic.Inventory;
 import io.setkeeper.repository.restic.Repository;
 import java.io.IOException;
-import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -120,7 +119,10 @@ final class ManifestArchiver {
   private void describe(String set) throws IOException, InterruptedException {
     String content =
         DescriptionText.of(
-            statefulSet(settings), related(), settings.environment(), StorageOptions.of(mongod));
+            statefulSet(settings),
+            ask(settings, SidecarPaths.RELATED),
+            settings.environment(),
+            StorageOptions.of(mongod));
     if (settings.hasRestoreTestJob()) {
       content = DescriptionText.withVolume(content, settings.data().toFile().getTotalSpace());
     }
@@ -176,23 +178,17 @@ final class ManifestArchiver {
     }
   }
 
-  /** Asks the sidecar for the related objects. An older sidecar does not know the path. */
-  private String related() throws IOException {
-    SidecarClient.Answer answer =
-        new SidecarClient(settings.sidecar().orElseThrow()).post(SidecarPaths.RELATED, "");
-    if (answer.status() >= HttpURLConnection.HTTP_INTERNAL_ERROR) {
-      throw new BackupFailure("the sidecar returned HTTP status " + answer.status());
-    }
-    return answer.isOk() ? answer.text() : "[]";
-  }
-
   /** Asks the sidecar for the StatefulSet. */
   static String statefulSet(BackupSettings settings) throws IOException {
+    return ask(settings, SidecarPaths.STATEFUL_SET);
+  }
+
+  private static String ask(BackupSettings settings, String path) throws IOException {
     URI sidecar =
         settings
             .sidecar()
             .orElseThrow(() -> new BackupFailure("the sidecar's HTTP port is disabled"));
-    SidecarClient.Answer answer = new SidecarClient(sidecar).post(SidecarPaths.STATEFUL_SET, "");
+    SidecarClient.Answer answer = new SidecarClient(sidecar).post(path, "");
     if (!answer.isOk()) {
       throw new BackupFailure("the sidecar returned HTTP status " + answer.status());
     }

@@ -9,7 +9,6 @@ import com.mongodb.client.model.Updates;
 import io.setkeeper.backup.task.AbortedException;
 import io.setkeeper.mongodb.backup.Topology;
 import io.setkeeper.repository.RestoreFailure;
-import io.setkeeper.repository.RestoreProtocol;
 import io.setkeeper.repository.sharding.ClusterAddresses;
 import io.setkeeper.repository.sharding.ClusterMetadata;
 import java.util.ArrayList;
@@ -178,6 +177,7 @@ public record ClusterRewrite(ClusterAddresses to, boolean isFrozen, Consumer<Str
 
   private static AbortedException unsafe(String cause) {
     return new AbortedException(
-        RestoreFailure.Code.UNSAFE_TIME.failure(RestoreProtocol.UNSAFE + cause, cause));
+        RestoreFailure.Code.UNSAFE_TIME.failure(
+            "the cluster can't be restored to that second: " + cause, cause));
   }
 }

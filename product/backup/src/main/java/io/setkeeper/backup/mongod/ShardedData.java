@@ -3,7 +3,6 @@ package io.setkeeper.backup.mongod;
 import com.mongodb.client.model.Filters;
 import io.setkeeper.repository.BackupFailure;
 import io.setkeeper.repository.RestoreFailure;
-import io.setkeeper.repository.RestoreProtocol;
 import org.bson.BsonDocument;
 import org.bson.conversions.Bson;
 
@@ -26,7 +25,8 @@ public final class ShardedData {
   static void refuse(CloneMongod mongod) {
     if (has(mongod, "admin", "system.version", Filters.eq("shardIdentity"))
         || has(mongod, "local", "system.replset", Filters.eq("configsvr", true))) {
-      throw RestoreFailure.Code.SHARDED_DATA.failure(RestoreProtocol.SHARDED_DATA);
+      throw RestoreFailure.Code.SHARDED_DATA.failure(
+          "the backup is of a shard or of config servers");
     }
   }
 

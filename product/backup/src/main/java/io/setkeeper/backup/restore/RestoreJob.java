@@ -73,7 +73,7 @@ public record RestoreJob(BackupSettings settings, Path work, Consumer<String> ou
       out.accept(
           volume.ownFile().isPresent()
               ? "The volume has the data of this restore"
-              : RestoreProtocol.HAS_DATA);
+              : "The volume has its data already");
       if (members.isStaging()) {
         // The CLI reads this from the log, which the pod's predecessor has taken with it.
         SwitchJob.oplog(settings, out)

@@ -344,7 +344,7 @@ record VolumeRestore(
         Versions.release(settings.program()).flatMap(copy::needsInsteadOf);
     if (needed.isPresent()) {
       throw RestoreFailure.Code.OTHER_VERSION.failure(
-          RestoreProtocol.OTHER_RELEASE + needed.get(), String.valueOf(needed.get()));
+          "the copy for that second needs MongoDB " + needed.get(), String.valueOf(needed.get()));
     }
   }
 }

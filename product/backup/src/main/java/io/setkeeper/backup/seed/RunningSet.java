@@ -153,7 +153,7 @@ final class RunningSet implements AutoCloseable {
 
     /**
      * The options of this pod's mongod. The sidecar reads them from the pod. If it can't, as with a
-     * config file, or is too old, those of the running sibling stand in.
+     * config file, those of the running sibling stand in.
      */
     FileOptions fileOptions(BackupSettings settings) {
       if (request(settings).isEmpty()) {

@@ -304,7 +304,8 @@ class ClusterRestoreIT {
     Path volume = directory.resolve("resharding/settings");
 
     assertThatThrownBy(() -> restore(volume, resharding, "a", "b"))
-        .hasMessage(RestoreProtocol.UNSAFE + "a collection was being moved or resharded");
+        .hasMessage(
+            "the cluster can't be restored to that second: a collection was being moved or resharded");
     assertThat(volume.toFile().list()).containsExactly("setkeeper-restore");
   }
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.setkeeper.backup.oplog.ArchivedOplog;
 import io.setkeeper.core.state.OpTime;
-import io.setkeeper.repository.RestoreProtocol;
 import io.setkeeper.repository.history.BaseBackup;
 import io.setkeeper.repository.history.Limit;
 import io.setkeeper.testkit.Background;
@@ -71,7 +70,7 @@ class ShardIT {
       for (OpTime second : List.of(added, after.at())) {
         Path volume = directory.resolve("volume-" + second.seconds());
         assertThatThrownBy(() -> set.restore(second, volume))
-            .hasMessage(RestoreProtocol.SHARDED_DATA);
+            .hasMessage("the backup is of a shard or of config servers");
         assertThat(volume.toFile().list()).containsExactly("setkeeper-restore");
       }
       assertThat(set.said())

@@ -151,7 +151,7 @@ class RestoreJobTest {
   void aSetThatAnEarlierVersionHasRestoredStillStarts() throws Exception {
     Files.writeString(directory.resolve("WiredTiger"), "restored");
 
-    assertThat(run("mongo-0", "", "")).containsExactly(RestoreProtocol.HAS_DATA);
+    assertThat(run("mongo-0", "", "")).containsExactly("The volume has its data already");
   }
 
   @Test

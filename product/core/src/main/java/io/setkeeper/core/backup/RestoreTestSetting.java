@@ -7,7 +7,7 @@ public final class RestoreTestSetting {
 
   /**
    * The variable that is {@code true} if a CronJob runs the test. {@link #VARIABLE} is {@code
-   * false} then, so an earlier version makes its backups without a test.
+   * false} then.
    */
   public static final String JOB = "SETKEEPER_BACKUP_RESTORE_TEST_JOB";
 

@@ -171,7 +171,7 @@ public final class Annotations {
   public static final String DECISION_KIND = "setkeeper.io/decision-kind";
   public static final String RULE = "setkeeper.io/rule";
 
-  /** What the sidecar can do and older ones can't, separated by commas. */
+  /** The sidecar's features, separated by commas. */
   public static final String CAPABILITIES = "setkeeper.io/capabilities";
 
   /** The member's fault, such as {@code disk-stalled since 2026-01-01T00:00:00Z}. */

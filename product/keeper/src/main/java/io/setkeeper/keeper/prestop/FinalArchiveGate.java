@@ -121,7 +121,7 @@ public final class FinalArchiveGate implements ControlLoop.Listener {
     log.info("Waiting for the backup process to archive the end of the oplog");
     Instant deadline =
         hook.end().plus(hook.grace().minus(PreStopCheck.timeout(hook.grace())).dividedBy(2));
-    // A process of an earlier version exits without polling.
+    // A process that has crashed does not poll.
     if (!polled.await(Math.min(NOTICED.toMillis(), millisUntil(deadline)), TimeUnit.MILLISECONDS)
         || !finished.await(millisUntil(deadline), TimeUnit.MILLISECONDS)) {
       report.accept(FinalArchiveResult.UNFINISHED);

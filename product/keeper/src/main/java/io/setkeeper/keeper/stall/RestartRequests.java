@@ -1,8 +1,6 @@
 package io.setkeeper.keeper.stall;
 
 import io.setkeeper.core.decision.Outcome;
-import io.setkeeper.keeper.http.EndpointResponse;
-import io.setkeeper.keeper.http.Endpoints;
 import io.setkeeper.manifests.template.RestartProbe;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
@@ -18,14 +16,12 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The sidecar's side of the {@link RestartProbe}. It writes a request to the {@link RestartPipe}.
- * The older probe asks over HTTP, and is held until there is a request, or until its time is up.
  *
  * <p>A request is valid for less than the probe's initial delay, so it never reaches the probe of
  * the next container.
  */
-public final class RestartRequests implements Endpoints.Receiver {
+public final class RestartRequests {
   private static final Logger log = LoggerFactory.getLogger(RestartRequests.class);
-  private static final Duration HOLD = Duration.ofMinutes(1);
   private static final Duration VALID = Duration.ofSeconds(5);
 
   /** The kubelet starts the next probe within a second of the last. */
@@ -40,20 +36,17 @@ public final class RestartRequests implements Endpoints.Receiver {
     }
   }
 
-  private final Duration hold;
   private final Duration delivery;
   private final Duration valid;
   private volatile Request request = new Request(System.nanoTime(), new CountDownLatch(0));
-  private volatile CountDownLatch nextRequest = new CountDownLatch(1);
   private volatile Optional<RestartPipe> pipe = Optional.empty();
   private Optional<Thread> writer = Optional.empty();
 
   public RestartRequests() {
-    this(HOLD, DELIVERY, VALID);
+    this(DELIVERY, VALID);
   }
 
-  RestartRequests(Duration hold, Duration delivery, Duration valid) {
-    this.hold = hold;
+  RestartRequests(Duration delivery, Duration valid) {
     this.delivery = delivery;
     this.valid = valid;
   }
@@ -74,22 +67,6 @@ public final class RestartRequests implements Endpoints.Receiver {
     }
   }
 
-  @Override
-  public EndpointResponse receive(String ignored) {
-    try {
-      CountDownLatch next = nextRequest;
-      if (!request.isValid() && !next.await(hold.toMillis(), TimeUnit.MILLISECONDS)) {
-        return EndpointResponse.ok("mongod may keep running");
-      }
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-      return EndpointResponse.unavailable("the sidecar is shutting down");
-    }
-    request.delivered().countDown();
-    return EndpointResponse.text(
-        RestartProbe.HTTP_RESTART, "mongod has stalled, and must be restarted");
-  }
-
   /** Whether mongod's container is being restarted, so that its preStop hook need not wait. */
   public boolean isRestarting() {
     return request.isValid();
@@ -98,10 +75,7 @@ public final class RestartRequests implements Endpoints.Receiver {
   /** Fails the probe until the kubelet kills mongod. Only the control loop calls this. */
   public Outcome restart() {
     Request made = new Request(System.nanoTime() + valid.toNanos(), new CountDownLatch(FAILURES));
-    CountDownLatch waiting = nextRequest;
     request = made;
-    nextRequest = new CountDownLatch(1);
-    waiting.countDown();
     try {
       stopWriter();
       writer = pipe.map(it -> startWriter(it, made));

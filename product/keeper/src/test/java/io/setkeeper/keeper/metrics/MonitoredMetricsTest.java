@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashSet;
-import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,16 +18,6 @@ class MonitoredMetricsTest {
   private static final Pattern ASKED =
       Pattern.compile("\\b(setkeeper_\\w+|mongodb_(?!exporter\\b)\\w+)");
 
-  /**
-   * The metrics of percona/mongodb_exporter 0.53.0 that are in use, each with the source file that
-   * makes or names it. It is not part of the build, so nothing checks them.
-   */
-  private static final Map<String, String> OF_THE_EXPORTER =
-      Map.of(
-          "mongodb_mongod_replset_my_state", "exporter/v1_compatibility.go",
-          "mongodb_mongod_replset_oplog_head_timestamp", "exporter/v1_compatibility.go",
-          "mongodb_mongod_replset_oplog_tail_timestamp", "exporter/v1_compatibility.go");
-
   private static Set<String> found(Pattern pattern, String text) {
     return pattern.matcher(text).results().map(it -> it.group(1)).collect(toSet());
   }
@@ -37,8 +25,7 @@ class MonitoredMetricsTest {
   @ParameterizedTest
   @ValueSource(strings = {"rules.yaml", "board.json"})
   void everyMetricExists(String file) throws IOException {
-    Set<String> known = new HashSet<>(OF_THE_EXPORTER.keySet());
-    known.addAll(found(SHOWN, Scrape.text()));
+    Set<String> known = found(SHOWN, Scrape.text());
     assertThat(found(ASKED, Files.readString(DIRECTORY.resolve(file))))
         .isNotEmpty()
         .isSubsetOf(known);

@@ -47,7 +47,7 @@ class RestartPipeTest {
   }
 
   private RestartRequests sidecar(Duration requestTime) {
-    RestartRequests requests = new RestartRequests(LONG, requestTime, requestTime);
+    RestartRequests requests = new RestartRequests(requestTime, requestTime);
     requests.createPipeIn(volume);
     return requests;
   }
@@ -93,7 +93,7 @@ class RestartPipeTest {
   }
 
   @Test
-  void theProbePassesIfTheSidecarIsMissingOrTooOld() throws Exception {
+  void theProbePassesIfTheSidecarIsMissing() throws Exception {
     assertThat(probe("30")).isEqualTo(PASSED);
     assertThat(volume).isEmptyDirectory();
   }
@@ -149,6 +149,11 @@ class RestartPipeTest {
     }
 
     assertThat(probe(BRIEFLY)).isEqualTo(PASSED);
+  }
+
+  @Test
+  void aRestartWithoutAProbeSaysWhatTheProbeNeeds() {
+    assertThat(new RestartRequests(SHORT, LONG).restart().toString()).contains("needs bash");
   }
 
   @Test

@@ -43,7 +43,7 @@ final class ReloaderCheck implements Check {
             set,
             "configmap",
             state,
-            "Reloader before July 2025, or with an older sidecar, restarts the pods forever, because each restart changes the ConfigMap %s"),
+            "Reloader before July 2025 restarts the pods forever, because each restart changes the ConfigMap %s"),
         finding(
             set,
             "secret",

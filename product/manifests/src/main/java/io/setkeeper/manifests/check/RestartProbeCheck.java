@@ -5,22 +5,12 @@ import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.pod.RestartVolume;
-import io.setkeeper.manifests.template.RestartProbe;
 import java.util.stream.Stream;
 
-/** The check that the restart probe uses the pipe, and has the volume with it. */
+/** The check that the restart probe can open its pipe. */
 final class RestartProbeCheck implements Check {
   @Override
   public Stream<Diagnostic> findings(DeclaredSet set, Scope scope) {
-    if (RestartProbe.httpPortIn(set.mongod()).isPresent()) {
-      return Stream.of(
-          CheckCode.RESTART_PROBE.warning(
-              set.item(),
-              ("the livenessProbe of container %s connects bash to a socket, which runtime security"
-                      + " tools such as Falco report as a reverse shell")
-                  .formatted(set.mongod().name()),
-              "Replace it, together with the sidecar's image: setkeeper modernize --sidecar-image IMAGE"));
-    }
     if (RestartVolume.isMissing(set.template())) {
       return Stream.of(
           CheckCode.RESTART_PROBE.warning(

@@ -1,6 +1,5 @@
 package io.setkeeper.manifests.model;
 
-import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
@@ -144,10 +143,5 @@ public record PodObject(JsonNode tree) {
   /** The status of a container or an init container; empty until the node reports it. */
   public Optional<ObjectNode> status(String container) {
     return allStatuses().stream().filter(it -> Json.text(it, "name").equals(container)).findFirst();
-  }
-
-  /** Whether its sidecar has announced one of the {@link Annotations#CAPABILITIES}. */
-  public boolean hasCapability(String name) {
-    return List.of(Meta.annotation(tree, Annotations.CAPABILITIES).split(",", -1)).contains(name);
   }
 }

@@ -21,7 +21,6 @@ public record ExplanatoryComments(List<ObjectChange> changes, Map<String, String
   private static final String SEED =
 """
 $1# Fills an empty volume from the backups. After you change the container backup, run setkeeper modernize --in-place.
-$1# The arguments only let an older backup image exit at once.
 $0\
 """;
   private static final Pattern SEED_NAME = Pattern.compile("(?m)^( +)- name: seed$");

@@ -36,7 +36,7 @@ public final class RestartVolume {
    * Whether mongod's probe waits on the pipe, but the pod lacks the volume or one of its mounts.
    */
   public static boolean isMissing(PodTemplate pod) {
-    if (pod.member().filter(it -> RestartProbe.usesPipe(it.container())).isEmpty()) {
+    if (pod.member().filter(it -> RestartProbe.isIn(it.container())).isEmpty()) {
       return false;
     }
     return pod.volume(NAME).isEmpty() || !users(pod).allMatch(RestartVolume::isMountedBy);

@@ -21,9 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
  * before the backup container starts, and has its resources or {@link BackupMemory mongod's
  * memory}, so the pod reserves no more.
  *
- * <p>The program recognizes it by {@link SidecarContract#SEED_UID}. An older program would take an
- * unknown argument for none, and never end. With these arguments it installs itself where it
- * already is, which changes nothing.
+ * <p>The program recognizes it by {@link SidecarContract#SEED_UID}.
  */
 public final class SeedContainer {
   private static final String SECURITY = "securityContext";
@@ -40,14 +38,17 @@ public final class SeedContainer {
     PodTemplate pod = editor.pod();
     if (set.service().isEmpty()
         || pod.member().isEmpty()
-        || pod.backup().filter(SeedContainer::takesArguments).isEmpty()
+        || pod.backup().filter(SeedContainer::runsOnlyTheProgram).isEmpty()
         || pod.allContainers().stream()
             .anyMatch(it -> it.isSeed() != it.name().equals(SeedReport.CONTAINER))) {
       return;
     }
     ObjectNode seed = derive(pod, set);
     if (pod.seed().isPresent()) {
-      pod.seed().get().tree().asObject().removeAll().setAll(seed);
+      ObjectNode present = pod.seed().get().tree().asObject();
+      // The program ignores arguments, but their removal would restart the pods.
+      present.optional("args").ifPresent(it -> seed.set("args", it));
+      present.removeAll().setAll(seed);
       return;
     }
     List<String> earlier =
@@ -55,8 +56,11 @@ public final class SeedContainer {
     editor.initContainers().addAfter(earlier, List.of(seed));
   }
 
-  /** A user's script around the program may drop them. In a sandbox, there is no command. */
-  private static boolean takesArguments(Container backup) {
+  /**
+   * A user's script around the program might keep mongod from starting. In a sandbox, there is no
+   * command.
+   */
+  private static boolean runsOnlyTheProgram(Container backup) {
     return backup.tree().path("args").isEmpty()
         && (!backup.hasCommand()
             || Fields.texts(backup.tree(), "command").getLast().equals(BackupContainer.ARGUMENTS));
@@ -69,7 +73,6 @@ public final class SeedContainer {
         .remove(List.of("name", "args", "resizePolicy", "restartPolicy"));
     ObjectNode seed = PodEditor.named(SeedReport.CONTAINER);
     seed.setAll(backup.deepCopy().retain("image", "imagePullPolicy", "command"));
-    seed.putArray("args").add("install").add(BackupContainer.HOME);
     seed.setAll(backup);
     // They come first, so authentication and TLS add theirs as in the backup container.
     PodEditor.env(seed).addAfter(List.of(), variables(pod, set));

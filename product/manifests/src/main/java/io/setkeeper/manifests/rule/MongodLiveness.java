@@ -12,7 +12,6 @@ import io.setkeeper.manifests.pod.RestartVolume;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.RestartProbe;
 import io.setkeeper.manifests.text.Edit;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.core.JsonPointer;
@@ -35,10 +34,6 @@ final class MongodLiveness implements Rule.OfSet {
   @Override
   public Stream<Step> due(DeclaredSet set, Bundle bundle, ModernizeOptions options) {
     Container mongod = set.mongod();
-    if (RestartProbe.httpPortIn(mongod).isPresent()) {
-      // The files do not show whether their sidecar knows the pipe, and the older probe works.
-      return options.imageGiven() ? Stream.of(replacement(set)) : Stream.empty();
-    }
     if (RestartVolume.isMissing(set.template())) {
       return Stream.of(
           PodEditor.step(
@@ -61,18 +56,6 @@ final class MongodLiveness implements Rule.OfSet {
             PodEditor.addFields(mongod, RestartProbe.YAML + grace),
             "mongod's livenessProbe: bash waits for the sidecar's request",
             "a stalled or hung mongod is restarted, but only when the sidecar requests it"));
-  }
-
-  /** Replaces the command of the older probe. Its times stay. */
-  private static Step replacement(DeclaredSet set) {
-    JsonPointer probe = set.mongod().at().appendProperty(PROBE);
-    return new Step(
-        set.item(),
-        List.of(
-            new Edit.Remove(probe.appendProperty("exec")),
-            new Edit.Put(probe, RestartProbe.ACTION, Optional.of("initialDelaySeconds"))),
-        "mongod's livenessProbe: a pipe in place of /dev/tcp",
-        "runtime security tools take that for a reverse shell");
   }
 
   /** Adapts a probe that was written for another version of Kubernetes. */

@@ -78,6 +78,7 @@ record MemberPod(ClusterParts parts, ClusterRole role) {
     }
     setVariables(new StatefulSetObject(part));
     if (PodTemplate.of(parts.model()).seed().isPresent()) {
+      PodTemplate.of(part).seed().ifPresent(it -> it.tree().asObject().remove("args"));
       SeedContainer.addTo(part);
     }
     return part;

@@ -1,24 +1,19 @@
 package io.setkeeper.manifests.template;
 
 import io.setkeeper.manifests.json.Fields;
-import java.util.List;
-import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * The liveness probe of the mongod container, through which the sidecar has the kubelet restart a
  * stalled or hung mongod.
  *
  * <p>The probe waits for a minute on a named pipe, which the sidecar creates in a shared volume. It
- * fails only if it reads a line there. It succeeds if the sidecar is missing, stuck or too old,
- * which an {@code httpGet} probe would not. It never contacts mongod, so a long startup recovery
- * does not fail it. It opens no socket, because runtime security tools take a shell whose input is
- * a socket for a reverse shell.
+ * fails only if it reads a line there. It succeeds if the sidecar is missing or stuck, which an
+ * {@code httpGet} probe would not. It never contacts mongod, so a long startup recovery does not
+ * fail it. It opens no socket, because runtime security tools take a shell whose input is a socket
+ * for a reverse shell.
  *
  * <p>This needs no permission in Kubernetes, no capability and no shared process namespace, which
  * would show the ServiceAccount's token and the backups' credentials to mongod.
- *
- * <p>Older manifests have a probe that asks over HTTP instead. The sidecar serves both.
  */
 public final class RestartProbe {
   /** The path at which mongod and the sidecar mount the shared volume. */
@@ -73,37 +68,11 @@ public final class RestartProbe {
       """
           .formatted(ACTION.indent(2));
 
-  /** The sidecar's path for the older probe. It accepts only POST requests from inside the pod. */
-  public static final String HTTP_PATH = "/restart-probe";
-
-  /** The status with which the sidecar requests the restart there. */
-  public static final int HTTP_RESTART = 410;
-
-  private static final Pattern PORT = Pattern.compile("/dev/tcp/[^/]+/(\\d{1,5})");
-
   private RestartProbe() {}
 
-  /** Whether a container has this probe, in either form. */
+  /** Whether a container has this probe. */
   public static boolean isIn(Container container) {
-    return usesPipe(container)
-        || command(container).stream().anyMatch(it -> it.contains(HTTP_PATH));
-  }
-
-  /** Whether a container has the probe that waits on the pipe. */
-  public static boolean usesPipe(Container container) {
-    return command(container).stream().anyMatch(it -> it.contains(DIRECTORY + "/" + PIPE));
-  }
-
-  /** The port that a container's older probe calls. Empty if it does not have that probe. */
-  public static Optional<Integer> httpPortIn(Container container) {
-    return command(container).stream()
-        .filter(word -> word.contains(HTTP_PATH))
-        .flatMap(script -> PORT.matcher(script).results())
-        .map(found -> Integer.valueOf(found.group(1)))
-        .findFirst();
-  }
-
-  private static List<String> command(Container container) {
-    return Fields.texts(container.tree(), "livenessProbe", "exec", "command");
+    return Fields.texts(container.tree(), "livenessProbe", "exec", "command").stream()
+        .anyMatch(it -> it.contains(DIRECTORY + "/" + PIPE));
   }
 }

@@ -8,22 +8,6 @@ import java.util.stream.Stream;
 
 /** The names and numbers on which manifests and the sidecar agree. */
 public final class SidecarContract {
-
-  /** The capability to drain the writes before a step-down between two authentication modes. */
-  public static final String DRAINS_WRITES = "drain-writes";
-
-  /** The capability to keep a drained shard until the user allows its removal. */
-  public static final String HOLDS_REMOVAL = "hold-removal";
-
-  /** The capability to share a replica set with a standby. */
-  public static final String STANDBY = "standby";
-
-  /** The capability to send restart requests through the probe's pipe. */
-  public static final String RESTART_PIPE = "restart-pipe";
-
-  /** The capability to add and drain shards, beside a config server. */
-  public static final String COORDINATES_SHARDS = "shards";
-
   /** The default port of the sidecar's HTTP endpoints. */
   public static final int HTTP_PORT = 8427;
 

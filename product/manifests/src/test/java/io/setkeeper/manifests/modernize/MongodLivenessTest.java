@@ -15,7 +15,6 @@ import io.setkeeper.manifests.template.RestartProbe;
 import io.setkeeper.manifests.text.ParsedFile;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,24 +32,6 @@ class MongodLivenessTest {
             - {name: MONGO_SIDECAR_POD_LABELS, value: app=db}
             - {name: SETKEEPER_HTTP_PORT, value: "9000"}
           """);
-
-  private static final String OLDER =
-      """
-      livenessProbe:
-        exec:
-          command:
-          - bash
-          - "-c"
-          - |
-            trap '' PIPE
-            { printf 'POST /restart-probe HTTP/1.0\\r\\nContent-Length: 0\\r\\n\\r\\n' >&0
-              read -t 90 _ code _; } 2>/dev/null <>/dev/tcp/127.0.0.1/9000
-            if [ "$code" = 410 ]; then echo 'the sidecar requested a restart'; exit 1; fi
-        initialDelaySeconds: 20
-        periodSeconds: 1
-        timeoutSeconds: 300
-        failureThreshold: 2
-      """;
 
   private static Container mongod(Result result) {
     return PodTemplate.of(Runs.statefulSet(result)).containers().getFirst();
@@ -74,7 +55,7 @@ class MongodLivenessTest {
   void theProbeUsesNoNetwork() {
     Container mongod = mongod(Runs.of(SET));
 
-    assertThat(RestartProbe.usesPipe(mongod)).isTrue();
+    assertThat(RestartProbe.isIn(mongod)).isTrue();
     assertThat(mongod.tree().path("livenessProbe").toString()).doesNotContain("/dev/tcp");
   }
 
@@ -93,26 +74,6 @@ class MongodLivenessTest {
                         .map(it -> container.isSidecar() + " " + it.has("readOnly"))))
         .as("is the sidecar, is read-only")
         .containsExactlyInAnyOrder("false true", "true false");
-  }
-
-  @Test
-  void theOlderProbeIsAWarningAndIsReplacedOnlyWithTheSidecarsImage() {
-    String older = SET.replaceFirst("( +)args:", Matcher.quoteReplacement(OLDER.indent(8)) + "$0");
-    assertThat(findings(older))
-        .filteredOn(it -> it.is(CheckCode.RESTART_PROBE))
-        .singleElement()
-        .matches(it -> !it.isError() && it.cause().contains("reverse shell"));
-
-    assertThat(Runs.of(older).files().getFirst().text()).contains("/dev/tcp");
-
-    Result result = Runs.of(older, Runs.PLAIN.withImageGiven(true));
-
-    assertThat(result.files().getFirst().text()).doesNotContain("/dev/tcp");
-    assertThat(RestartProbe.usesPipe(mongod(result))).isTrue();
-    assertThat(RestartVolume.isMissing(pod(result))).isFalse();
-    assertThat(mongod(result).tree().at("/livenessProbe/initialDelaySeconds").asInt())
-        .isEqualTo(20);
-    assertThat(result.findings()).noneMatch(it -> it.is(CheckCode.RESTART_PROBE));
   }
 
   @Test

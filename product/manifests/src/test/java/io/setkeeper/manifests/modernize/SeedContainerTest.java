@@ -73,6 +73,14 @@ class SeedContainerTest {
   }
 
   @Test
+  void anExistingOneKeepsItsArgumentsSoThatNoPodRestarts() {
+    assertThat(seed(set).has("args")).isFalse();
+    seed(set).asObject().putArray("args").add("install").add("/opt/setkeeper");
+
+    assertThat(modernized()).isEqualTo(set);
+  }
+
+  @Test
   void aUsersContainerOfThatNameStays() {
     PodEditor.of(set).initContainers().put(PodEditor.named("seed").put("image", "fixtures"));
 

@@ -76,19 +76,12 @@ public record BackupReport(
   /** The path at which the sidecar takes reports. */
   public static final String PATH = "/backup";
 
-  /**
-   * The prefix of a {@link #trouble} that only delays a base backup. Unlike a separate field, it
-   * passes through the sidecars of earlier versions.
-   */
+  /** The prefix of a {@link #trouble} that only delays a base backup. */
   public static final String POSTPONED = "the backup was postponed, because ";
 
   /** The trouble of a set in which no member can be copied. The reader knows the remedy. */
   public static final String NO_SPARE_MEMBER =
       "a base backup needs a healthy secondary that the replica set does not need for its majority";
-
-  /** What older processes append to that, even in a set of three. */
-  private static final String FORMER_ADVICE =
-      ". Run 3 members with data, or add a non-voting member";
 
   /** What is known before any process has reported. */
   public static final BackupReport NONE =
@@ -199,7 +192,7 @@ public record BackupReport(
                           time(p, "ended"),
                           Duration.ofSeconds(number(p, "seconds")),
                           p.getString("fault").getValue())),
-              reason(json, "trouble"),
+              json.getString("trouble").getValue(),
               parts(json, "earlier")
                   .map(set -> new EarlierSet(set.getString("id").getValue(), readWindow(set)))
                   .toList(),
@@ -244,11 +237,6 @@ public record BackupReport(
 
   private static Stream<BsonDocument> parts(BsonDocument json, String field) {
     return json.getArray(field, new BsonArray()).stream().map(BsonValue::asDocument);
-  }
-
-  /** Why a base backup was not made. The reader adds the advice that fits the set. */
-  static String reason(BsonDocument json, String field) {
-    return json.getString(field).getValue().replace(FORMER_ADVICE, "");
   }
 
   private static long number(BsonDocument json, String field) {

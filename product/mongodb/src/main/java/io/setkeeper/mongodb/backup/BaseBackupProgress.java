@@ -89,7 +89,7 @@ public record BaseBackupProgress(
                     it.getBoolean("held").getValue(),
                     it.getString("builds").getValue())),
         BackupReport.part(json, "failure")
-            .map(it -> new Failure(BackupReport.time(it, "order"), BackupReport.reason(it, "why"))),
+            .map(it -> new Failure(BackupReport.time(it, "order"), it.getString("why").getValue())),
         Optional.ofNullable(json.get("pauseMillis"))
             .map(it -> Duration.ofMillis(it.asNumber().longValue())),
         json.getNumber("neededWorkGi", new BsonInt64(0)).longValue(),

@@ -90,21 +90,4 @@ class BackupReportTest {
     assertThat(withWindows(2).decides(1)).isTrue();
     assertThat(withWindows(0).decides(1)).isFalse();
   }
-
-  @Test
-  void theAdviceThatAnOlderProcessAddsToAMissingSecondaryIsDropped() {
-    String older =
-        BackupReport.NO_SPARE_MEMBER + ". Run 3 members with data, or add a non-voting member";
-
-    assertThat(BackupReport.parse(FULL.withTrouble(older).json()).map(BackupReport::trouble))
-        .contains(BackupReport.NO_SPARE_MEMBER);
-
-    BaseBackupProgress failed =
-        BaseBackupProgress.NONE.withFailure(
-            Optional.of(new BaseBackupProgress.Failure(Instant.EPOCH, older)));
-    assertThat(
-            BackupReport.parse(FULL.withProgress(failed).json()).orElseThrow().progress().failure())
-        .map(BaseBackupProgress.Failure::why)
-        .contains(BackupReport.NO_SPARE_MEMBER);
-  }
 }

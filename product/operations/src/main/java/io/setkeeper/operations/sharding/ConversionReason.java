@@ -42,7 +42,6 @@ public enum ConversionReason implements StepReason.Code {
   HORIZONS(""),
   X509(""),
   NO_SIDECAR_USER(""),
-  OLD_SIDECARS("pods"),
   INIT_DATA("cause"),
   ARBITERS("hosts"),
   FOREIGN_MEMBERS("hosts"),

@@ -2,7 +2,6 @@ package io.setkeeper.operations.standby;
 
 import io.setkeeper.core.join.Sites;
 import io.setkeeper.core.join.Situation;
-import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.UserRotation;
 import io.setkeeper.core.plan.migration.MigrationPlanReason;
@@ -19,9 +18,6 @@ import io.setkeeper.core.users.Principal;
 import io.setkeeper.core.users.UsersView;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.engine.StepResult;
-import io.setkeeper.manifests.json.Meta;
-import io.setkeeper.manifests.model.PodObject;
-import io.setkeeper.manifests.template.SidecarContract;
 import java.util.List;
 import java.util.Optional;
 
@@ -74,23 +70,6 @@ record ObservedSite(
         && newest.writable()
         && newest.committed()
         && snapshot().join().isEmpty();
-  }
-
-  /**
-   * The members whose sidecar does not know of sites. It would carry out a promotion as an ordinary
-   * recovery, without raising the term. Pods that are not ready count once they have reported their
-   * capabilities, because no pod of a disconnected standby is ready.
-   */
-  static List<String> outdatedPods(ObservedSet set) {
-    return set.podObjects().stream()
-        .filter(it ->
-            new PodObject(it).isReady() || !Meta.annotation(it, Annotations.CAPABILITIES).isEmpty())
-        .map(PodObject::new)
-        .filter(it -> !it.hasCapability(SidecarContract.STANDBY))
-        .map(PodObject::name)
-        .filter(it ->
-            set.snapshot().mongod(it) instanceof Mongod.InSet in && SiteRole.isUsedIn(in.config()))
-        .toList();
   }
 
   List<String> names(List<Member> members) {

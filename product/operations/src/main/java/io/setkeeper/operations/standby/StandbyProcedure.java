@@ -174,16 +174,12 @@ public final class StandbyProcedure implements SetProcedure {
     Snapshot snapshot = set.snapshot();
     Optional<ObservedSite> site = ObservedSite.of(set);
     Situation situation = Situation.of(snapshot);
-    List<String> outdated = ObservedSite.outdatedPods(set);
-    if (situation.derivesPhase() || site.isPresent() || !outdated.isEmpty()) {
+    if (situation.derivesPhase() || site.isPresent()) {
       requests.adopt(set, Annotations.JOIN_PHASE, Annotations.SITE_REQUEST);
     } else if (situation.migration().isPresent()) {
       throw new BlockedException(StandbyReason.MIGRATING.with());
     } else if (Migration.isReadable(snapshot) && Sites.members(snapshot).findAny().isPresent()) {
       throw new BlockedException(StandbyReason.NO_STANDBY.with());
-    }
-    if (!outdated.isEmpty()) {
-      throw new BlockedException(StandbyReason.SIDECARS_OUTDATED.with(outdated));
     }
     if (ObservedSite.isRemoved(snapshot)) {
       throw new BlockedException(StandbyReason.WAS_REMOVED.with());

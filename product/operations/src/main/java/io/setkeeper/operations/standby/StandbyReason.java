@@ -62,7 +62,6 @@ public enum StandbyReason implements StepReason.Code {
   REMOVE_QUESTION("step"),
   SWITCHING(""),
   REMOVAL_NEEDS_PRIMARY(""),
-  SIDECARS_OUTDATED("pods"),
   REMOVED_HERE("configMap pvcs"),
   REMOVED_THERE("");
 

@@ -30,7 +30,7 @@ record ClusterRollbackProcedure(ClusterUpgradeClient cluster, Optional<String> n
   ClusterRollbackProcedure(OperationTarget target, Optional<String> named, ImageCheck images) {
     this(
         new ClusterUpgradeClient(
-            target, "upgrade --back" + named.map(" --image "::concat).orElse(""), images),
+            target, "upgrade --back" + named.map(" --mongodb-image "::concat).orElse(""), images),
         named);
   }
 

@@ -30,7 +30,7 @@ public final class ClusterUpgradeProgress {
     if (!holder.changesVersion()) {
       return versions.flatMap(it -> UpgradeProgress.beforeFinish(present, it, true));
     }
-    // The annotation has the option name that every version of Setkeeper reads.
+    // A stored hold may have the option's former name.
     List<String> options =
         Stream.of(hold.replace(" --image ", " --mongodb-image ").split(" ", -1)).skip(1).toList();
     boolean isBack = holder == OperationKind.ROLLBACK;

@@ -8,10 +8,7 @@ import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.manifests.template.ImageVersion;
 import java.util.Optional;
 
-/**
- * The annotations of a StatefulSet that the rollback of an upgrade needs. They are not among the
- * sidecar's annotations, so that older sidecars do not object to them.
- */
+/** The annotations of a StatefulSet that the rollback of an upgrade needs. */
 final class UpgradeAnnotations {
 
   /** The change that removes the notes. */

@@ -23,7 +23,7 @@ public record UpgradeRequest(
     List<String> words = new ArrayList<>(List.of("upgrade"));
     target.ifPresent(it -> {
       words.add("--to " + it.tag());
-      it.image().ifPresent(image -> words.add("--image " + image));
+      it.image().ifPresent(image -> words.add("--mongodb-image " + image));
       new TreeMap<>(it.via())
           .forEach((release, image) -> words.add("--via " + release + "=" + image));
     });

@@ -60,6 +60,15 @@ class ShardedOperationInventoryTest {
   }
 
   @Test
+  void aStoredHoldWithTheFormerNameOfAnOptionIsContinuedWithThePresentOne() {
+    Json.with(config, "metadata", "annotations")
+        .put(Annotations.CLUSTER_HOLD, "upgrade --to 8.3 --image ours:8.3");
+
+    assertThat(inProgress())
+        .containsExactly("[LEFT, LEFT, LEFT] upgrade --to 8.3 --mongodb-image ours:8.3");
+  }
+
+  @Test
   void aKeyRotationLastsUntilTheRoutersHaveDroppedTheFormerKey() {
     mark(config, "key-file", "b");
     mark(shard, "key-file", "b");

@@ -24,7 +24,6 @@ import io.setkeeper.engine.SideEffectReason;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.engine.ToleranceReason;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.manifests.template.SidecarContract;
 import io.setkeeper.mongodb.ConnectedClient;
 import io.setkeeper.operations.migrate.ConnectedClientCheck;
 import java.time.Duration;
@@ -475,28 +474,9 @@ class StandbyProcedureTest {
   }
 
   @Test
-  void anOutdatedSidecarStopsEveryCommandAlthoughItsPodIsNotReady() {
-    site.loseOtherSite();
-    Json.with(site.pod, "metadata", "annotations")
-        .put(Annotations.CAPABILITIES, SidecarContract.DRAINS_WRITES);
-
-    assertThat(List.of(promote(), switchOver(true), remove()))
-        .allSatisfy(it -> assertThat(run(it)).contains("SIDECARS_OUTDATED{pods=[db-0]}"));
-    assertThat(site.requests()).isEmpty();
-
-    site.stopped.add(0);
-    assertThat(run(promote())).as("a member that is given up").contains("step=PROMOTE");
-  }
-
-  @Test
-  void aStandbyThatAnOutdatedSidecarHasRecordedAsAMigrationIsPromotedAfterAnUpdate() {
+  void aStandbyThatIsStoredAsAMigrationCanBePromoted() {
     site.loseOtherSite();
     site.record = site.record.withJoin(site.record.join().map(it -> it.withStandby(false)));
-    ObjectNode reported = Json.with(site.pod, "metadata", "annotations");
-    reported.put(Annotations.CAPABILITIES, SidecarContract.DRAINS_WRITES);
-    assertThat(run(promote())).contains("SIDECARS_OUTDATED");
-
-    reported.put(Annotations.CAPABILITIES, SidecarContract.STANDBY);
     site.settle();
 
     assertThat(run(promote())).contains("step=PROMOTE");

@@ -286,8 +286,6 @@ public final class CollectionRestoreProcedure implements Procedure<Optional<Coll
     Set<StepReason.Code> usual =
         Set.of(RestoreReason.NO_NODE, RestoreReason.CONTAINER_WAITS, RestoreReason.CONTAINER_RUNS);
     return switch (status) {
-      case StepResult.Blocked it when it.why().code() == RestoreReason.OLD_BACKUP_IMAGE ->
-          StepResult.Blocked.refused(CollectionReason.OLD_BACKUP_IMAGE.with());
       case StepResult.Blocked it -> it;
       case StepResult.Waiting it when it.isUnbounded() ->
           new StepResult.Running(List.of(), POLL_INTERVAL);

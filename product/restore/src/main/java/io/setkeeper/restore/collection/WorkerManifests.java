@@ -59,7 +59,7 @@ record WorkerManifests(
   private static final long MIB = 1 << 20;
   private static final long MEMORY_PER_SERVER = 600 * MIB;
 
-  /** The variables of a member's restore. Without the first, an older program fails at once. */
+  /** The variables of a member's restore. */
   private static final Set<String> OF_A_MEMBER =
       Set.of(
           BackupSettings.RESTORE_AS,

@@ -36,10 +36,7 @@ public record RestorePoint(Limit limit, Optional<Instant> asked) {
     return Instant.ofEpochSecond(limit.second());
   }
 
-  /**
-   * Whether the restoring pod takes the repository's newest second instead. A pod of an earlier
-   * version does not.
-   */
+  /** Whether the restoring pod takes the repository's newest second instead. */
   public boolean orLater() {
     return asked.isPresent();
   }

@@ -185,7 +185,7 @@ public record RestoringPod(JsonNode pod) {
     }
     return RestoreFailure.parse(Json.text(end, "message"))
         .map(it -> reason(it, last))
-        .orElseGet(() -> LegacyRestoreLog.failure(last, pod));
+        .orElseGet(() -> RestoreReason.FAILED.with(last));
   }
 
   private static StepReason reason(RestoreFailure failure, String message) {

@@ -109,7 +109,6 @@ public enum InPlaceReason implements StepReason.Code {
   OTHER_VOLUMES("name templates"),
   NO_PREVIOUS_VOLUMES(""),
   PREVIOUS_NOT_HEALTHY("obstacle"),
-  OLD_IMAGE(""),
   OTHER_VERSION("version");
 
   private final String facts;

@@ -56,8 +56,8 @@ final class Staging {
       Pattern.compile("dial tcp|i/o timeout|no such host|it does not answer");
 
   /**
-   * The variables that a staging pod lacks. Without the first two, an earlier image fails instead
-   * of leaving the volume empty. The others would read the state of the old replica set.
+   * The variables that a staging pod lacks. It is no member itself, and the last two would read the
+   * state of the old replica set.
    */
   private static final Set<String> OMITTED =
       Set.of(
@@ -283,9 +283,7 @@ final class Staging {
         && NETWORK_ERROR.matcher(cause).find()) {
       return InPlaceReason.NO_EGRESS.with(failure, Labels.STAGING);
     }
-    return failure.code() == RestoreReason.OLD_BACKUP_IMAGE
-        ? InPlaceReason.OLD_IMAGE.with()
-        : failure;
+    return failure;
   }
 
   /** A failure, or else a pod that has not begun, or else one that is restoring. */

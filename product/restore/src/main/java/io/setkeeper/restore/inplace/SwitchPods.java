@@ -53,7 +53,7 @@ record SwitchPods(
     MongoSet set =
         seen.sets().stream().filter(it -> it.name().equals(setName)).findFirst().orElseThrow();
     ObjectNode work = container.apply(set);
-    // Without an address, an earlier image fails instead of restoring.
+    // Without an address, an image that does not know the task fails instead of restoring.
     PodEditor.env(work).remove(Set.of(RestoreProtocol.HOSTS, BackupSettings.RESTORE_AS)::contains);
     task.forEach((name, value) -> PodEditor.env(work).put(PodEditor.variable(name, value)));
     List<ObjectNode> all = new ArrayList<>();

@@ -130,10 +130,6 @@ final class RestoreWatch {
     if (log.contains(RestoreProtocol.ALL_MEMBERS)) {
       parallel.add(StartedRestore.withoutOrdinal(Json.name(pod.pod())));
     }
-    if (log.contains(RestoreProtocol.HAS_DATA)) {
-      // The program of an earlier version takes any data for its own.
-      otherData = Optional.of(restore.otherDataIn(Json.name(pod.pod())));
-    }
   }
 
   /** Lets autoscalers evict the pods again, and forgets the restore. */

@@ -169,7 +169,7 @@ public record StartedRestore(Kube kube, RestoreState state) {
         .map(it -> otherDataIn(Json.name(it)));
   }
 
-  StepReason otherDataIn(String pod) {
+  private StepReason otherDataIn(String pod) {
     return RestoreReason.OTHER_DATA.with(withoutOrdinal(pod), state.namespace(), pod);
   }
 

@@ -5,8 +5,15 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.rule.PvcStorageClasses;
+import io.setkeeper.manifests.template.Container;
+import io.setkeeper.manifests.template.ImageName;
+import io.setkeeper.manifests.template.PodTemplate;
+import java.lang.module.ModuleDescriptor.Version;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -14,12 +21,14 @@ import tools.jackson.databind.node.ObjectNode;
  * one. Pure.
  *
  * @param anyNode whether to drop all that chooses the pods' nodes
+ * @param version the version of Setkeeper that replaces an earlier one in the images' tags
  */
 public record Overrides(
     Optional<String> storageClass,
     Optional<String> sidecarImage,
     Optional<String> backupImage,
-    boolean anyNode) {
+    boolean anyNode,
+    Optional<Supplier<String>> version) {
   /** No difference. */
   public static final Overrides NONE =
       new Overrides(Optional.empty(), Optional.empty(), Optional.empty(), false);
@@ -33,6 +42,48 @@ public record Overrides(
           "runtimeClassName",
           "schedulerName");
 
+  private static final Pattern VERSION = Pattern.compile("\\d+\\.\\d+\\.\\d+(-SNAPSHOT)?");
+
+  /** Differences that keep the versions of the images. */
+  public Overrides(
+      Optional<String> storageClass,
+      Optional<String> sidecarImage,
+      Optional<String> backupImage,
+      boolean anyNode) {
+    this(storageClass, sidecarImage, backupImage, anyNode, Optional.empty());
+  }
+
+  /** The same for stored manifests, which may be years old: they get the images of a version. */
+  public Overrides updatingTo(Supplier<String> current) {
+    return new Overrides(storageClass, sidecarImage, backupImage, anyNode, Optional.of(current));
+  }
+
+  /** The note that a stored StatefulSet gets newer images, with the option that prevents it. */
+  Optional<String> updateNote(JsonNode stored) {
+    return PodTemplate.of(stored).sidecars().stream()
+        .map(Container::image)
+        .filter(it -> sidecarImage.isEmpty() && !updated(it).equals(it))
+        .findFirst()
+        .map(it ->
+            "Using Setkeeper's images of version %s. If your registry lacks them, push them, or pass --sidecar-image %s"
+                .formatted(version.orElseThrow().get(), it));
+  }
+
+  /** A digest, or a tag of the user's own, may have no counterpart in the registry, so it stays. */
+  private String updated(String image) {
+    String tag = ImageName.tag(image);
+    if (version.isEmpty() || ImageName.isPinned(image) || !VERSION.matcher(tag).matches()) {
+      return image;
+    }
+    String current = version.get().get();
+    boolean isEarlier = Version.parse(tag).compareTo(Version.parse(current)) < 0;
+    return isEarlier ? ImageName.untagged(image) + ":" + current : image;
+  }
+
+  private void setImage(ObjectNode container, Optional<String> named) {
+    container.put("image", named.orElseGet(() -> updated(Json.text(container, "image"))));
+  }
+
   /**
    * Changes a StatefulSet.
    *
@@ -42,11 +93,10 @@ public record Overrides(
     PodEditor pod = PodEditor.of(statefulSet);
     pod.pod().sidecars().stream()
         .limit(1)
-        .forEach(sidecar ->
-            sidecarImage.ifPresent(image -> sidecar.tree().asObject().put("image", image)));
+        .forEach(sidecar -> setImage(sidecar.tree().asObject(), sidecarImage));
     pod.initContainers().items().stream()
         .filter(BackupContainer::installsProgram)
-        .forEach(init -> backupImage.ifPresent(image -> init.put("image", image)));
+        .forEach(init -> setImage(init, backupImage));
     if (anyNode || isLocal) {
       pod.spec().remove(OF_NODES);
     }

@@ -236,6 +236,7 @@ public record StoredDeployment(
     List<JsonNode> existing = new ArrayList<>(existing(kube));
     existing.addAll(survivingCertificates(kube, existing));
     RepositorySource source = build(existing, address, overrides, false, ipv6);
+    overrides.updateNote(lost.getFirst().statefulSet()).ifPresent(warnings);
     checkScheduling(kube, source, warnings);
     if (!allowsNewCa && !request.readOnly() && namespace().equals(originalNamespace())) {
       source
@@ -290,6 +291,7 @@ public record StoredDeployment(
     List<LostSet> all = lost.stream().map(it -> it.beside(existing).without(secrets)).toList();
     RepositorySource source = RepositorySource.of(choice.windows(), choice.cluster(), all, options);
     if (!isLocal) {
+      overrides.updateNote(lost.getFirst().statefulSet()).ifPresent(warnings);
       checkScheduling(kube, source, warnings);
     }
     return source;

@@ -217,7 +217,7 @@ class CollectionRestoreTest {
     var _ = step(restore);
     Ref pod =
         runPod(
-            "{\"terminated\": {\"exitCode\": 1, \"message\": \"%s\"}}"
+            "{\"terminated\": {\"exitCode\": 1, \"message\": \"Failure code: OTHER_DATA\\n%s\"}}"
                 .formatted(RestoreProtocol.OTHER_DATA),
             "");
 

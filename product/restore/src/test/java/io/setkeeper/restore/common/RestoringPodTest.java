@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.repository.RestoreProtocol;
-import io.setkeeper.repository.report.ReplicaSetLineage;
 import org.junit.jupiter.api.Test;
 
 class RestoringPodTest {
@@ -37,17 +35,12 @@ class RestoringPodTest {
   }
 
   @Test
-  void anImageThatKnowsOnlyWholeSecondsIsRecognized() {
-    assertThat(pod(ended(0, ""), ended(1, "SETKEEPER_RESTORE_TO is not set")).failure())
-        .contains(RestoreReason.WHOLE_SECONDS_ONLY.with());
-  }
-
-  @Test
   void everyFailureEndsTheRestore() {
     assertThat(pod(ended(0, ""), ended(1, "Fetching\\nwrong password")).failure())
         .contains(RestoreReason.FAILED.with("wrong password"));
-    assertThat(pod(ended(0, ""), ended(1, RestoreProtocol.OTHER_RELEASE + "7.0")).failure())
-        .contains(RestoreReason.OTHER_RELEASE.with(RestoreProtocol.OTHER_RELEASE + "7.0", "7.0"));
+    assertThat(
+            pod(ended(0, ""), ended(1, "Failure code: OTHER_VERSION\\t7.0\\nneeds 7.0")).failure())
+        .contains(RestoreReason.OTHER_RELEASE.with("needs 7.0", "7.0"));
     assertThat(pod(ended(0, ""), ended(137, "Fetching")).failure())
         .contains(
             RestoreReason.FAILED.with(RestoreReason.CONTAINER_ENDED.with("restore", 137, "Why")));
@@ -90,9 +83,10 @@ class RestoringPodTest {
   @Test
   void thePodsRefusalOfLatestKeepsItsOwnRemedy() {
     assertThat(
-            pod(ended(0, ""), ended(1, ReplicaSetLineage.UNCLEAR + "why. Name one. Or two"))
+            pod(
+                    ended(0, ""),
+                    ended(1, "Failure code: AMBIGUOUS_LATEST\\twhy\\tName one. Or two\\nunclear"))
                 .failure())
-        .contains(
-            RestoreReason.YOUNG_SET.with(ReplicaSetLineage.UNCLEAR + "why", "Name one. Or two"));
+        .contains(RestoreReason.YOUNG_SET.with("why", "Name one. Or two"));
   }
 }

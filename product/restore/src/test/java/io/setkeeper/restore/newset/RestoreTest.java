@@ -301,20 +301,11 @@ public class RestoreTest {
               {"name": "restore", "lastState": {"terminated": {"exitCode": 1, "message": "%s"}}}]}}]}\
             """
                 .formatted(
-                    RestoreProtocol.OTHER_DATA + ". If the data is that of the restored set"));
+                    "Failure code: OTHER_DATA\\n"
+                        + RestoreProtocol.OTHER_DATA
+                        + ". If the data is that of the restored set"));
 
     assertEndsWithOtherDataAndDeletesNothing("mongo-1");
-  }
-
-  @Test
-  void oldDataThatTheProgramOfAnEarlierVersionAcceptsIsNoSuccess() throws Exception {
-    createTheCopy(restore);
-    var _ = api.with("GET " + NAMESPACE + "/pods/mongo-0/log", "The volume has its data already\n");
-    hasPod(DONE);
-
-    assertThat(restore.step())
-        .isEqualTo(logged(RestoreReason.LOG.with("The volume has its data already")));
-    assertEndsWithOtherDataAndDeletesNothing("mongo-0");
   }
 
   @Test

@@ -37,7 +37,6 @@ import io.setkeeper.restore.common.RestorePoint;
 import io.setkeeper.restore.common.RestoreRequest;
 import io.setkeeper.restore.common.RestoreSource;
 import io.setkeeper.restore.common.RestoreTarget;
-import io.setkeeper.restore.common.RestoringPod;
 import io.setkeeper.restore.common.TargetTime;
 import io.setkeeper.restore.repository.LostSet;
 import io.setkeeper.restore.repository.Overrides;
@@ -189,16 +188,10 @@ class ShardedRestoreTest {
   }
 
   @Test
-  void aProgramThatWouldNotChangeTheAddressesFailsBeforeItFetchesAnything() {
+  void thePodsAreToldThatTheyRestoreAPartOfACluster() {
     assertThat(all(plan(request(1500))).toString())
         .contains("SETKEEPER_RESTORE_PART_AS")
         .doesNotContain("SETKEEPER_RESTORE_AS");
-    String pod =
-        """
-        {"status": {"initContainerStatuses": [{"name": "restore", "lastState":
-          {"terminated": {"exitCode": 1, "message": "SETKEEPER_RESTORE_AS is not set"}}}]}}\
-        """;
-    assertThat(new RestoringPod(Json.parse(pod)).result().toString()).contains("OLD_BACKUP_IMAGE");
   }
 
   @Test

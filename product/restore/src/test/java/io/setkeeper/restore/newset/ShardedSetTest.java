@@ -7,7 +7,6 @@ import io.setkeeper.engine.ProcedureFixture;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.remote.cluster.MongoSet;
-import io.setkeeper.repository.RestoreProtocol;
 import io.setkeeper.restore.Requests;
 import io.setkeeper.restore.common.RestoreReason;
 import io.setkeeper.restore.common.RestoringPod;
@@ -69,9 +68,9 @@ class ShardedSetTest {
     String pod =
         """
         {"status": {"initContainerStatuses": [{"name": "restore",
-          "lastState": {"terminated": {"exitCode": 1, "message": "Applying the oplog\\n%s\\n"}}}]}}\
+          "lastState": {"terminated": {"exitCode": 1, "message": "Applying the oplog\\nFailure code: SHARDED_DATA\\n%s\\n"}}}]}}\
         """
-            .formatted(RestoreProtocol.SHARDED_DATA);
+            .formatted("the backup is of a shard or of config servers");
 
     assertThat(new RestoringPod(Json.parse(pod)).result())
         .isEqualTo(StepResult.Blocked.refused(RestoreReason.SHARDED_DATA.with()));

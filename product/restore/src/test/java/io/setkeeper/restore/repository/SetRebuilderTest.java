@@ -15,6 +15,7 @@ import io.setkeeper.manifests.pod.BackupIdentity;
 import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.pod.SpreadRules;
 import io.setkeeper.manifests.template.Container;
+import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SecretEntry;
 import io.setkeeper.manifests.text.ParsedFile;
 import io.setkeeper.mongodb.tls.CertificateText;
@@ -37,6 +38,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -473,6 +476,36 @@ class SetRebuilderTest {
     assertThat(SchedulingCheck.checkNodes(other, others)).isEmpty();
     assertThat(other.toString())
         .contains("standard", "new/setkeeper/keeper", "new/setkeeper/backup");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    ":0.9.0, :0.10.0",
+    ":0.10.0-SNAPSHOT, :0.10.0",
+    ":0.11.0, :0.11.0",
+    ":0.9.0-ours, :0.9.0-ours",
+    ":0.9.0@sha256:ab, :0.9.0@sha256:ab"
+  })
+  void imagesOfAnEarlierVersionGetThisOne(String stored, String restored) {
+    ObjectNode set = rebuild(false).original().statefulSet();
+    PodTemplate pod = PodTemplate.of(set);
+    ObjectNode sidecar = pod.sidecars().getFirst().tree().asObject();
+    ObjectNode program =
+        pod.initContainers().stream()
+            .filter(Container::installsBackup)
+            .findFirst()
+            .orElseThrow()
+            .tree()
+            .asObject();
+    sidecar.put("image", "ours:5000/setkeeper/keeper" + stored);
+    program.put("image", "ours:5000/setkeeper/backup" + stored);
+    Overrides current = Overrides.NONE.updatingTo(() -> "0.10.0");
+    assertThat(current.updateNote(set).isPresent()).isEqualTo(!stored.equals(restored));
+
+    current.applyTo(set, false);
+
+    assertThat(Json.text(sidecar, "image")).isEqualTo("ours:5000/setkeeper/keeper" + restored);
+    assertThat(Json.text(program, "image")).isEqualTo("ours:5000/setkeeper/backup" + restored);
   }
 
   @Test

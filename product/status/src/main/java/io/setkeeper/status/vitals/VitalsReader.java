@@ -92,11 +92,7 @@ public final class VitalsReader {
               : kube.listIfAllowed(Kind.PERSISTENT_VOLUME_CLAIM, set.namespace()).orElse(List.of());
       members = queryAll(answering, pods, pvcs);
       rollbacks = MemberRollbacks.warnings(pods, commands, now);
-      warnings =
-          Stream.concat(
-                  statefulSet.stream().flatMap(it -> warnings(it, pods, pvcs, now)),
-                  OutdatedSidecars.warning(pods).stream())
-              .toList();
+      warnings = statefulSet.stream().flatMap(it -> warnings(it, pods, pvcs, now)).toList();
       queried = answering;
       expiry = now.plus(MAX_AGE);
     }

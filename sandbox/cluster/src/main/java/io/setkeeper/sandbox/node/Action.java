@@ -9,9 +9,7 @@ import io.setkeeper.manifests.template.RestartProbe;
 import io.setkeeper.manifests.template.VariableReferences;
 import io.setkeeper.sandbox.image.CannotRunException;
 import io.setkeeper.sandbox.image.Launch;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -50,9 +48,6 @@ sealed interface Action {
    * has another path, and the machine may have no bash.
    */
   record AwaitRestart() implements Action {}
-
-  /** The same for the older probe. A sidecar listens on its pod's address instead of 127.0.0.1. */
-  record AskSidecar(int port) implements Action {}
 
   /** Opens a TCP connection. An empty host means the pod. */
   record TcpSocket(String host, int port) implements Action {}
@@ -110,10 +105,6 @@ sealed interface Action {
       case HttpGet get -> Http.get(get, target.address(), timeout);
       case AwaitRestart _ ->
           target.restartPipe().filter(Action::hasLine).map(_ -> RestartProbe.MESSAGE);
-      case AskSidecar ask ->
-          Http.requestsRestart(new InetSocketAddress(target.address(), ask.port()))
-              ? Optional.of(RestartProbe.MESSAGE)
-              : Optional.empty();
       case TcpSocket socket -> connect(socket, target.address(), timeout);
       case Pause pause -> pause(pause, timeout);
       case Unknown unknown ->
@@ -164,30 +155,7 @@ sealed interface Action {
    * certificates are not checked.
    */
   final class Http {
-    private static final int SIDECAR_TIMEOUT_MILLIS = 90_000;
-
     private Http() {}
-
-    /**
-     * Waits for the sidecar's answer. On a virtual thread, an interrupt ends the wait. The socket
-     * has the pod's address at both ends, because the sidecar refuses requests from other pods.
-     */
-    static boolean requestsRestart(InetSocketAddress sidecar) {
-      String request = "POST " + RestartProbe.HTTP_PATH + " HTTP/1.0\r\nContent-Length: 0\r\n\r\n";
-      try (Socket socket = new Socket()) {
-        socket.bind(new InetSocketAddress(sidecar.getAddress(), 0));
-        socket.connect(sidecar, SIDECAR_TIMEOUT_MILLIS);
-        socket.setSoTimeout(SIDECAR_TIMEOUT_MILLIS);
-        socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
-        String status =
-            new BufferedReader(
-                    new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII))
-                .readLine();
-        return status != null && status.matches("\\S+ " + RestartProbe.HTTP_RESTART + "( .*)?");
-      } catch (IOException _) {
-        return false;
-      }
-    }
 
     static Optional<String> get(Action.HttpGet get, String address, Duration timeout) {
       String host = get.host().isEmpty() ? address : get.host();

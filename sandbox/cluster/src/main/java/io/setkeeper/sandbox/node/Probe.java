@@ -36,9 +36,9 @@ record Probe(
       return Optional.empty();
     }
     Action action =
-        restartAction(Container.of(container))
-            .filter(_ -> field.equals("livenessProbe"))
-            .orElseGet(() -> Action.of(probe, container));
+        field.equals("livenessProbe") && RestartProbe.isIn(Container.of(container))
+            ? new Action.AwaitRestart()
+            : Action.of(probe, container);
     return Optional.of(
         new Probe(
             action,
@@ -49,12 +49,6 @@ record Probe(
             Fields.number(probe, 3, "failureThreshold"),
             Optional.of(seconds(probe, 0, "terminationGracePeriodSeconds"))
                 .filter(Duration::isPositive)));
-  }
-
-  private static Optional<Action> restartAction(Container container) {
-    return RestartProbe.usesPipe(container)
-        ? Optional.of(new Action.AwaitRestart())
-        : RestartProbe.httpPortIn(container).map(Action.AskSidecar::new);
   }
 
   private static Duration seconds(ObjectNode probe, int otherwise, String field) {

@@ -10,16 +10,12 @@ import io.setkeeper.sandbox.Yaml;
 import io.setkeeper.sandbox.kinds.Kinds;
 import io.setkeeper.sandbox.store.Part;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -323,61 +319,6 @@ class NodeIT {
   }
 
   @Test
-  void aStoppedProcessIsKilledOnlyWhenTheSidecarRequestsIt() throws IOException {
-    AtomicInteger status = new AtomicInteger(404);
-    AtomicInteger requests = new AtomicInteger();
-    HttpServer sidecar =
-        HttpServer.create(new InetSocketAddress(TestNode.BLOCK + ".10", 18_427), 0);
-    sidecar.createContext(
-        RestartProbe.HTTP_PATH,
-        exchange -> {
-          try (exchange) {
-            boolean isOfPod =
-                exchange
-                    .getRemoteAddress()
-                    .getAddress()
-                    .equals(exchange.getLocalAddress().getAddress());
-            exchange.sendResponseHeaders(isOfPod ? status.get() : 403, -1);
-            requests.incrementAndGet();
-          }
-        });
-    sidecar.start();
-    try {
-      node.pod(
-          "terminationGracePeriodSeconds: 600",
-          "test -f stopped && exec sleep 600; touch stopped; trap '' TERM; kill -STOP $$$$",
-          olderRestartProbe());
-      soon().until(() -> requests.get() >= 3);
-      assertThat(node.events("Unhealthy")).isEmpty();
-
-      status.set(RestartProbe.HTTP_RESTART);
-      soon().until(() -> node.container("/restartCount").equals("1"));
-      assertThat(node.container("/lastState/terminated/exitCode")).isEqualTo("137");
-      assertThat(node.events("Unhealthy")).anyMatch(it -> it.contains(RestartProbe.MESSAGE));
-    } finally {
-      sidecar.stop(0);
-    }
-  }
-
-  @Test
-  void aRestartProbeThatWaitsForItsAnswerEndsWithThePod() throws IOException {
-    try (ServerSocket sidecar =
-        new ServerSocket(18_427, 1, InetAddress.ofLiteral(TestNode.BLOCK + ".10"))) {
-      sidecar.setSoTimeout(20_000);
-      node.run("sleep 600", olderRestartProbe());
-      try (Socket probe = sidecar.accept()) {
-        probe.setSoTimeout(20_000);
-        assertThat(probe.getInputStream().read()).isEqualTo('P');
-        node.delete();
-        assertThat(probe.getInputStream().readAllBytes())
-            .asString()
-            .contains(RestartProbe.HTTP_PATH);
-      }
-    }
-    soon().until(() -> node.pod().isEmpty());
-  }
-
-  @Test
   void aStoppedProcessIsKilledAfterTwoLinesInTheRestartPipe() {
     String pipe = "../volumes/restart/" + RestartProbe.PIPE;
     node.pod(
@@ -391,12 +332,6 @@ class NodeIT {
     soon().until(() -> node.container("/restartCount").equals("1"));
     assertThat(node.container("/lastState/terminated/exitCode")).isEqualTo("137");
     assertThat(node.events("Unhealthy")).anyMatch(it -> it.contains(RestartProbe.MESSAGE));
-  }
-
-  private static String olderRestartProbe() {
-    return restartProbe(
-        RestartProbe.YAML.replaceFirst(
-            "if read.*fi", "echo POST /restart-probe >/dev/tcp/127.0.0.1/18427"));
   }
 
   private static String restartProbe(String yaml) {

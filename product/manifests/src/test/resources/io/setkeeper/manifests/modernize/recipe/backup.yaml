@@ -469,9 +469,6 @@ spec:
         command:
         - "/opt/setkeeper/java/bin/java"
         - "@/opt/setkeeper/backup"
-        args:
-        - install
-        - "/opt/setkeeper"
         workingDir: "/work"
         env:
         - name: SETKEEPER_SEED_UID

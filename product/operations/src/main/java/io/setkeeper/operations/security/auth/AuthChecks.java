@@ -16,7 +16,6 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.pod.PodAuthentication;
 import io.setkeeper.manifests.rule.SidecarCredentials;
 import io.setkeeper.manifests.template.PodTemplate;
-import io.setkeeper.manifests.template.SidecarContract;
 import io.setkeeper.mongodb.Router;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -152,10 +151,6 @@ record AuthChecks(ObservedSet set, PodTemplate template, AuthTransition plan, Au
       if (!Json.has(
           template.member().orElseThrow().container().tree(), "lifecycle", "preStop", "httpGet")) {
         return Optional.of(AuthReason.NO_HOOK.with());
-      }
-      List<String> outdated = set.podsWithout(SidecarContract.DRAINS_WRITES);
-      if (!outdated.isEmpty()) {
-        return Optional.of(AuthReason.OLD_SIDECARS.with(outdated));
       }
       return set.primary().flatMap(primary -> ofPriorities(priorities(set, primary.config())));
     }

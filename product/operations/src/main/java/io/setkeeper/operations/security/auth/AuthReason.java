@@ -38,7 +38,6 @@ public enum AuthReason implements StepReason.Code {
   ROUTERS_RESTART("time"),
   DOUBLES("cause"),
   OLD_RELEASE("release"),
-  OLD_SIDECARS("pods"),
   NO_HOOK(""),
   NO_SUCCESSOR(""),
   TAKEOVER(""),

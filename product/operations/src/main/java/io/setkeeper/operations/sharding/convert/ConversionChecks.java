@@ -16,7 +16,6 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.sharding.PartNames;
 import io.setkeeper.manifests.template.PodTemplate;
-import io.setkeeper.manifests.template.SidecarContract;
 import io.setkeeper.operations.sharding.ConversionReason;
 import io.setkeeper.status.SetStatus;
 import java.util.ArrayList;
@@ -59,11 +58,6 @@ record ConversionChecks(ObservedSet set, PodTemplate template) {
         .member()
         .flatMap(InitDataCheck::cause)
         .map(ConversionReason.INIT_DATA::with)
-        .ifPresent(found::add);
-    // The config servers get the same image, and their sidecar has to add the shard.
-    named(
-            ConversionReason.OLD_SIDECARS,
-            set.podsWithout(SidecarContract.COORDINATES_SHARDS).stream())
         .ifPresent(found::add);
     named(ConversionReason.ARBITERS, hosts(Member::arbiterOnly)).ifPresent(found::add);
     named(

@@ -30,9 +30,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Kind;
-import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.model.StatefulSetObject;
-import io.setkeeper.manifests.template.SidecarContract;
 import io.setkeeper.mongodb.Mongods;
 import io.setkeeper.operations.storage.rescue.RescueOptions;
 import io.setkeeper.operations.storage.rescue.UnarchivedOplog;
@@ -129,7 +127,6 @@ public final class DrainProcedure implements SetProcedure {
               ? List.of(why)
               : summary(set, rescue.plan(set.podObjects())));
     }
-    requireHoldSupport();
     Shard shard = drain.shard();
     DrainChecks.Findings findings =
         next instanceof Next.Do ? check(drain) : DrainChecks.Findings.NONE;
@@ -196,7 +193,6 @@ public final class DrainProcedure implements SetProcedure {
 
   /** One patch has both annotations, so the coordinator never sees the request without its hold. */
   private void annotate(ObservedSet set, Drain drain) {
-    requireHoldSupport();
     AnnotationPatch hold =
         AnnotationPatch.setOrRemove(
             Annotations.HOLD_REMOVAL, Optional.of("true").filter(_ -> holdsRemoval(drain)));
@@ -210,18 +206,6 @@ public final class DrainProcedure implements SetProcedure {
 
   private DrainReason lastStep(Drain drain) {
     return holdsRemoval(drain) ? DrainReason.HOLD : DrainReason.REMOVE;
-  }
-
-  /** Any config server can become the coordinator, and an older one ignores the hold. */
-  private void requireHoldSupport() {
-    if (request.removes().orElse(true)) {
-      return;
-    }
-    for (JsonNode pod : cluster.config().map(it -> it.pods(target.kube())).orElse(List.of())) {
-      if (!new PodObject(pod).hasCapability(SidecarContract.HOLDS_REMOVAL)) {
-        throw new BlockedException(DrainReason.OLD_COORDINATOR.with(Json.name(pod)));
-      }
-    }
   }
 
   private Optional<Duration> cleanupDelay(ClusterPart shard) {

@@ -18,7 +18,6 @@ public enum DrainReason implements StepReason.Code {
   STREAMS_UNKNOWN(""),
   STREAMS_END(""),
   MOVES_BLOCK_DDL(""),
-  OLD_COORDINATOR("pod"),
   HOLD(""),
   NO_ROOM("pod free needed"),
   SIZES_UNKNOWN(""),

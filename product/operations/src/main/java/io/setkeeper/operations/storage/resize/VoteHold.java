@@ -14,8 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The annotations that keep a member from voting while its volume is replaced. The sidecars follow
- * the member's own annotation. Another one remembers what a person has written there. It is not
- * among the sidecars' annotations, so that older sidecars do not object to it. Pure.
+ * the member's own annotation. Another one remembers what a person has written there. Pure.
  *
  * <p><em>Why a late deletion is safe.</em> The deletion of a PVC can't name the version of the
  * StatefulSet, and it may arrive long after the read. So a command first <em>condemns</em> the PVC,
@@ -38,8 +37,9 @@ public final class VoteHold {
   }
 
   /**
-   * Whether the hold is on, and no change of the member's annotation lets it vote. An older sidecar
-   * ignores a condemned PVC, so a hold must be written again if such a member has a vote.
+   * Whether the hold is on, and no change of the member's annotation lets it vote. A sidecar can
+   * give the vote before it sees the condemned PVC, so a hold must be written again if such a
+   * member has a vote.
    */
   public static boolean isInForce(ObservedSet set, int ordinal) {
     if (!isOn(set, ordinal)) {
@@ -73,7 +73,7 @@ public final class VoteHold {
 
   /**
    * The annotations that must be written before the PVCs of a held member are deleted. They repeat
-   * the hold, which is all that an older sidecar reads.
+   * the hold, in case somebody has reset it.
    */
   public static AnnotationPatch condemning(ObservedSet set, int ordinal, List<JsonNode> pvcs) {
     String uids = pvcs.stream().map(Json::uid).collect(Collectors.joining(","));

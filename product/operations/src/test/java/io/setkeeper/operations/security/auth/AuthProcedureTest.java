@@ -2,7 +2,6 @@ package io.setkeeper.operations.security.auth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.core.state.MongoVersion;
 import io.setkeeper.engine.FakeSet;
@@ -248,18 +247,7 @@ class AuthProcedureTest {
   }
 
   @Test
-  void aSidecarThatIsTooOldToDrainIsNamed() {
-    set.pod(0).withObject("/metadata/annotations").put(Annotations.CAPABILITIES, "");
-
-    isRefused(Change.REQUIRE, AuthReason.OLD_SIDECARS);
-  }
-
-  @Test
-  void aSidecarThatDrainsIsNoObstacle() {
-    set.pod(0)
-        .withObject("/metadata/annotations")
-        .put(Annotations.CAPABILITIES, "other,drain-writes");
-
+  void aSetWithoutObstaclesDrainsItsWrites() {
     assertThat(run(Change.REQUIRE)).contains("WRITES_DRAINED", "Done");
   }
 

@@ -82,10 +82,8 @@ class ConversionChecksTest {
     seen.statefulSet()
         .withArray("/spec/template/spec/containers/0/command")
         .add("--clusterAuthMode=x509");
-    Json.with(pod, "metadata", "annotations").put(Annotations.CAPABILITIES, "drain-writes");
 
-    assertThat(obstacles(8, 8, false))
-        .containsExactly("PAUSED", "HORIZONS", "X509", "OLD_SIDECARS");
+    assertThat(obstacles(8, 8, false)).containsExactly("PAUSED", "HORIZONS", "X509");
   }
 
   @Test

@@ -81,7 +81,7 @@ class MemberVolumesTest {
   }
 
   @Test
-  void aHoldIsWrittenAgainIfAnOlderSidecarLetsAMemberWithACondemnedPvcVote() {
+  void aHoldIsWrittenAgainIfAMemberWithACondemnedPvcVotes() {
     String annotations =
         Json.object()
             .put(Annotations.HELD_MEMBER + 2, "none")
