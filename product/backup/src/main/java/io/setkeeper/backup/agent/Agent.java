@@ -22,7 +22,6 @@ import io.setkeeper.repository.history.Schedule;
 import io.setkeeper.repository.restic.Repository;
 import io.setkeeper.repository.restic.StoredFiles;
 import java.io.IOException;
-import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -200,14 +199,14 @@ public record Agent(BackupSettings settings, Path work) {
     }
   }
 
-  /** The answer is empty if the sidecar does not listen, or is too old for the path. */
+  /** The answer is empty if the sidecar does not listen. */
   private String askSidecar(String path, String text) {
     if (settings.sidecar().isEmpty()) {
       return "";
     }
     try {
       SidecarClient.Answer answer = new SidecarClient(settings.sidecar().get()).post(path, text);
-      if (!answer.isOk() && answer.status() != HttpURLConnection.HTTP_NOT_FOUND) {
+      if (!answer.isOk()) {
         throw new BackupFailure(
             "the sidecar can't use the set's Lease or StatefulSet (HTTP status %d). Check the API server and the Role (docs/security/rbac.md)"
                 .formatted(answer.status()));
@@ -267,12 +266,9 @@ public record Agent(BackupSettings settings, Path work) {
     }
 
     private static SnapshotAnswer read(SidecarClient.Answer answer) {
-      return switch (answer.status()) {
-        case HttpURLConnection.HTTP_OK -> SnapshotAnswer.parse(answer.text());
-        case HttpURLConnection.HTTP_NOT_FOUND ->
-            SnapshotAnswer.failed("the sidecar is too old for snapshots: update its image");
-        default -> SnapshotAnswer.failed("the sidecar returned HTTP status " + answer.status());
-      };
+      return answer.isOk()
+          ? SnapshotAnswer.parse(answer.text())
+          : SnapshotAnswer.failed("the sidecar returned HTTP status " + answer.status());
     }
   }
 }

@@ -157,7 +157,7 @@ record Termination(
         : ownName;
   }
 
-  /** The answer is empty without a sidecar, or from one of an earlier version. */
+  /** The answer is empty without a sidecar. */
   private String post(String path, String body) throws IOException {
     return settings.sidecar().isEmpty()
         ? ""
