@@ -10,7 +10,6 @@ import io.setkeeper.core.keys.Labels;
 import io.setkeeper.manifests.drift.Aspect;
 import io.setkeeper.manifests.drift.ChartValues;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.manifests.users.UserObjects;
 import io.setkeeper.operations.security.rotate.RotationReason;
 import io.setkeeper.operations.writeback.EditedFiles;
 import io.setkeeper.operations.writeback.LiveSets;
@@ -348,7 +347,15 @@ class ManifestOptionTest {
         });
     Files.writeString(
         shop.directory.resolve("shop-config.yaml"),
-        new UserObjects("shop", "shop-config").connectionSecret("shop-app"));
+        """
+        apiVersion: v1
+        kind: Secret
+        metadata:
+          name: shop-app-connection
+          namespace: shop
+          labels:
+            setkeeper.io/users-of: shop-config
+        """);
 
     files.changed();
 

@@ -2,14 +2,14 @@ package io.setkeeper.engine;
 
 import io.setkeeper.core.keys.Labels;
 import io.setkeeper.core.plan.StepReason;
+import io.setkeeper.manifests.desired.OwnedFields;
+import io.setkeeper.manifests.desired.RestoreTestCronJob;
+import io.setkeeper.manifests.desired.RestoreTestFields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.BackupContainer;
-import io.setkeeper.manifests.pod.PodEditor;
-import io.setkeeper.manifests.rule.RestoreTestCronJob;
-import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
@@ -50,20 +50,16 @@ public record LiveRestoreTest(Kube kube, Ref cronJob) {
     PodTemplate.of(patch).containers().stream()
         .filter(it -> it.name().equals(Json.text(backup, "name")))
         .forEach(it -> backup.setAll(it.tree().deepCopy().asObject().retain("image", "envFrom")));
-    ObjectNode wanted = RestoreTestCronJob.followed(patched);
-    if (wanted.equals(RestoreTestCronJob.followed(statefulSet))) {
+    OwnedFields fields = RestoreTestFields.IMAGE_AND_SECRETS;
+    ObjectNode wanted = RestoreTestCronJob.of(patched);
+    if (!fields.compare(RestoreTestCronJob.of(statefulSet), wanted).changes()) {
       return false;
     }
     Optional<ObjectNode> found = kube.find(cronJob);
-    Optional<Container> test = found.flatMap(RestoreTestCronJob::container);
-    if (test.isEmpty()) {
+    if (found.isEmpty()) {
       return false;
     }
-    ObjectNode change = Json.object();
-    PodEditor.of(Json.with(change, "spec", "jobTemplate"))
-        .containers()
-        .add(wanted.put("name", test.get().name()));
-    kube.patch(cronJob, change);
+    kube.patch(cronJob, fields.compare(found.get(), wanted).forApiServer());
     deletePendingPods(found.get());
     return true;
   }

@@ -73,10 +73,10 @@ public record StatefulSetPatches(Kube kube, Ref statefulSet) {
     }
   }
 
-  /** Deletes a pod, if it is still the one that was read. */
+  /** Deletes a pod, unless it is gone or has a successor. Its controller may have been faster. */
   public void deletePod(ObservedSet seen, String name) {
-    seen.pod(name)
-        .ifPresent(pod -> kube.delete(Ref.to(Kind.POD, statefulSet.namespace(), name), pod));
+    String path = Ref.to(Kind.POD, statefulSet.namespace(), name).path();
+    seen.pod(name).ifPresent(pod -> kube.deleteIfSame(path, pod));
   }
 
   /**

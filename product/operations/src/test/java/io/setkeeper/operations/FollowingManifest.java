@@ -3,12 +3,12 @@ package io.setkeeper.operations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.manifests.drift.Aspect;
-import io.setkeeper.manifests.drift.Patch;
 import io.setkeeper.manifests.drift.PatchText;
 import io.setkeeper.manifests.drift.StatefulSetPatch;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.text.ParsedFile;
+import io.setkeeper.manifests.text.Patch;
 import io.setkeeper.manifests.text.Yaml;
 import java.util.List;
 import tools.jackson.databind.JsonNode;

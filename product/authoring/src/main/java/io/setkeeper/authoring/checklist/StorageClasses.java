@@ -4,7 +4,7 @@ import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
-import io.setkeeper.manifests.rule.PvcStorageClasses;
+import io.setkeeper.manifests.model.PvcStorageClasses;
 import io.setkeeper.manifests.rule.RemovedProvisioners;
 import java.util.Comparator;
 import java.util.List;

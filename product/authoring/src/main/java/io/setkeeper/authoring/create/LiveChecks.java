@@ -1,6 +1,7 @@
 package io.setkeeper.authoring.create;
 
 import io.setkeeper.core.diagnostic.Diagnostic;
+import io.setkeeper.manifests.desired.ExternalRoutes;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Bundle;
@@ -8,7 +9,6 @@ import io.setkeeper.manifests.model.Item;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.manifests.modernize.Source;
-import io.setkeeper.manifests.rule.ExternalRoutes;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.KubeContext;

@@ -6,18 +6,18 @@ import io.setkeeper.engine.RandomSecrets;
 import io.setkeeper.manifests.UnusableManifest;
 import io.setkeeper.manifests.check.Checks;
 import io.setkeeper.manifests.check.Scope;
+import io.setkeeper.manifests.desired.DesiredObjects;
+import io.setkeeper.manifests.desired.MaintenanceCronJob;
+import io.setkeeper.manifests.desired.RestoreTestCronJob;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.MaintenanceAnnotations;
 import io.setkeeper.manifests.model.ModernizeOptions;
-import io.setkeeper.manifests.modernize.Companions;
 import io.setkeeper.manifests.modernize.ExplanatoryComments;
 import io.setkeeper.manifests.modernize.Modernizer;
 import io.setkeeper.manifests.modernize.Result;
 import io.setkeeper.manifests.modernize.Source;
 import io.setkeeper.manifests.pod.PodAuthentication;
-import io.setkeeper.manifests.rule.MaintenanceCronJob;
-import io.setkeeper.manifests.rule.RestoreTestCronJob;
 import io.setkeeper.manifests.sharding.ClusterParts;
 import io.setkeeper.manifests.sharding.PartFile;
 import io.setkeeper.manifests.template.ConfigMaps;
@@ -284,7 +284,7 @@ public record SetFiles(List<Source> manifests, String secrets, List<Diagnostic> 
     /** The one CronJob that tests the backups of all parts. It needs the memory of a shard. */
     private static Optional<Source> restoreTest(ObjectNode config, JsonNode shard) {
       mongod(config).set("resources", mongod(shard).get("resources"));
-      return Companions.of(config, ConfigMaps.NONE).stream()
+      return DesiredObjects.of(config, ConfigMaps.NONE).trees().stream()
           .filter(RestoreTestCronJob::owns)
           .map(it -> Yaml.block(it) + "\n")
           .reduce((all, next) -> all + DIVIDER + next)

@@ -6,7 +6,7 @@ import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.DeclaredSet;
-import io.setkeeper.manifests.rule.PvcStorageClasses;
+import io.setkeeper.manifests.model.PvcStorageClasses;
 import io.setkeeper.manifests.template.BackupDisk;
 import java.util.ArrayList;
 import java.util.List;

@@ -8,7 +8,6 @@ import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.SpareMember;
 import io.setkeeper.manifests.pod.BackupContainer;
-import io.setkeeper.manifests.rule.RestoreTestObjects;
 import io.setkeeper.manifests.template.BackupDisk;
 import io.setkeeper.manifests.template.BackupSupport;
 import io.setkeeper.manifests.template.Container;
@@ -23,7 +22,7 @@ final class BackupCheck implements Check {
 
   @Override
   public Stream<Diagnostic> findings(DeclaredSet set, Scope scope) {
-    return Stream.concat(ofContainers(set), RestoreTestObjects.findings(set, scope.objects()));
+    return Stream.concat(ofContainers(set), new RestoreTestCheck().findings(set, scope));
   }
 
   private static Stream<Diagnostic> ofContainers(DeclaredSet set) {

@@ -2,12 +2,12 @@ package io.setkeeper.manifests.check;
 
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.manifests.CheckCode;
+import io.setkeeper.manifests.desired.ClientAccess;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Item;
 import io.setkeeper.manifests.network.PolicyRule;
 import io.setkeeper.manifests.network.PolicyRule.Direction;
 import io.setkeeper.manifests.network.Port;
-import io.setkeeper.manifests.rule.ClientAccess;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -2,9 +2,9 @@ package io.setkeeper.manifests.check;
 
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.manifests.CheckCode;
+import io.setkeeper.manifests.desired.RelatedObjects;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Item;
-import io.setkeeper.manifests.rule.RelatedObjects;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

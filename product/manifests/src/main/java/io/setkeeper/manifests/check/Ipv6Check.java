@@ -2,11 +2,11 @@ package io.setkeeper.manifests.check;
 
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.manifests.CheckCode;
+import io.setkeeper.manifests.desired.ClientAccess;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Item;
 import io.setkeeper.manifests.network.AddressFamilies;
 import io.setkeeper.manifests.network.Ipv6Options;
-import io.setkeeper.manifests.rule.ClientAccess;
 import java.util.stream.Stream;
 
 /** The check that mongod listens on the IPv6 addresses to which its Services lead. */

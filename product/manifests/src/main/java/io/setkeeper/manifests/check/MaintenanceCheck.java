@@ -2,13 +2,16 @@ package io.setkeeper.manifests.check;
 
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.manifests.CheckCode;
+import io.setkeeper.manifests.desired.CronJobs;
+import io.setkeeper.manifests.desired.MaintenanceCronJob;
+import io.setkeeper.manifests.desired.MaintenancePermissions;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.json.Pvcs;
 import io.setkeeper.manifests.json.Quantity;
+import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.MaintenanceAnnotations;
-import io.setkeeper.manifests.rule.MaintenanceCronJob;
-import io.setkeeper.manifests.rule.MaintenancePermissions;
+import io.setkeeper.manifests.model.ModernizeOptions;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -21,26 +24,31 @@ final class MaintenanceCheck implements Check {
   }
 
   private static Stream<Diagnostic> placement(DeclaredSet set, Scope scope) {
-    return MaintenanceCronJob.placementUpdate(set, scope.objects()).stream()
-        .filter(_ -> MaintenanceAnnotations.isScheduled(set.item().tree()))
-        .map(it ->
-            CheckCode.MAINTENANCE.warning(
-                it.item(),
-                "its pods may not start, because they don't have " + it.what(),
-                "Update it: setkeeper modernize. To keep the difference, annotate it with %s: \"true\""
-                    .formatted(MaintenanceCronJob.OWN_PLACEMENT)));
+    Bundle files = scope.objects();
+    MaintenanceCronJob maintenance =
+        new MaintenanceCronJob(set, files, ModernizeOptions.unchanged(files.namespace(set.item())));
+    return maintenance.existing().stream()
+        .flatMap(cronJob ->
+            maintenance.missingPlacement(cronJob).stream()
+                .map(missing ->
+                    CheckCode.MAINTENANCE.warning(
+                        cronJob,
+                        "its pods may not start, because they don't have " + missing,
+                        "Update it: setkeeper modernize. To keep the difference, annotate it with %s: \"true\""
+                            .formatted(CronJobs.OWN_PLACEMENT))));
   }
 
   private static Stream<Diagnostic> policy(DeclaredSet set, Scope scope) {
+    MaintenancePermissions permissions = new MaintenancePermissions(set, scope.objects());
     return Stream.concat(
         Stream.concat(
                 MaintenanceAnnotations.errors(set.item().tree()).stream(), tooSmallMaximum(set))
             .map(error ->
                 CheckCode.MAINTENANCE.warning(
                     set.item(), "the annotation " + error, "Correct or remove it")),
-        MaintenancePermissions.role(set, scope.objects()).stream()
+        permissions.existingRole().stream()
             .flatMap(role ->
-                MaintenancePermissions.firstMissing(role, set, scope.objects()).stream()
+                permissions.firstMissing(role).stream()
                     .map(missing ->
                         CheckCode.MAINTENANCE.warning(
                             role,

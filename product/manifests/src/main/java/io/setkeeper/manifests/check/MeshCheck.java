@@ -2,6 +2,7 @@ package io.setkeeper.manifests.check;
 
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.manifests.CheckCode;
+import io.setkeeper.manifests.desired.ClientAccess;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Item;
 import io.setkeeper.manifests.network.AddressFamilies;
@@ -9,7 +10,6 @@ import io.setkeeper.manifests.network.Ipv6Options;
 import io.setkeeper.manifests.network.Mesh;
 import io.setkeeper.manifests.network.PolicyRule;
 import io.setkeeper.manifests.network.PolicyRule.Direction;
-import io.setkeeper.manifests.rule.ClientAccess;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,13 +1,15 @@
 package io.setkeeper.manifests.drift;
 
 import io.setkeeper.core.sharding.ClusterRole;
+import io.setkeeper.manifests.desired.OwnedFields;
+import io.setkeeper.manifests.desired.RestoreTestCronJob;
+import io.setkeeper.manifests.desired.RestoreTestFields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.Item;
 import io.setkeeper.manifests.model.Kind;
-import io.setkeeper.manifests.rule.RestoreTestCronJob;
-import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.manifests.text.Patch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -54,15 +56,12 @@ public record Drift(Aspect aspect, Item item, JsonNode live, Patch patch) {
   }
 
   private static Optional<Drift> restoreTest(Aspect aspect, Item cronJob, JsonNode statefulSet) {
-    Optional<Container> container = RestoreTestCronJob.container(cronJob.tree());
-    if (container.isEmpty() || (aspect != Aspect.VERSION && aspect != Aspect.REPOSITORIES)) {
+    if (aspect != Aspect.VERSION && aspect != Aspect.REPOSITORIES) {
       return Optional.empty();
     }
-    String field = aspect == Aspect.VERSION ? "image" : "envFrom";
-    Patch patch = new Patch(cronJob.tree());
-    patch.set(
-        RestoreTestCronJob.field(container.get(), field),
-        RestoreTestCronJob.followed(statefulSet).path(field));
+    OwnedFields fields =
+        aspect == Aspect.VERSION ? RestoreTestFields.IMAGE : RestoreTestFields.SECRETS;
+    Patch patch = fields.compare(cronJob.tree(), RestoreTestCronJob.of(statefulSet));
     return Optional.of(new Drift(aspect, cronJob, statefulSet, patch));
   }
 

@@ -1,6 +1,7 @@
 package io.setkeeper.manifests.drift;
 
 import io.setkeeper.core.keys.Labels;
+import io.setkeeper.manifests.desired.MaintenanceCronJob;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -8,7 +9,6 @@ import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Item;
 import io.setkeeper.manifests.model.StatefulSetObject;
-import io.setkeeper.manifests.rule.MaintenanceCronJob;
 import java.util.List;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;

@@ -5,6 +5,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.live.ServerFields;
 import io.setkeeper.manifests.template.PodPaths;
+import io.setkeeper.manifests.text.Patch;
 import io.setkeeper.manifests.text.Scalars;
 import io.setkeeper.manifests.text.TreeDiff;
 import io.setkeeper.manifests.text.Yaml;
@@ -16,7 +17,6 @@ import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonPointer;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The text of a {@link Patch}, for a user who edits the files by hand. */
@@ -59,42 +59,11 @@ public final class PatchText {
                 .allMatch(known -> Json.same(known.at(it), patch.result().at(it))));
     ObjectNode text =
         Meta.create("apps/v1", "StatefulSet", Json.namespace(after), Json.name(after));
-    fields.forEach(it -> copy(patch.result(), text, it));
+    fields.forEach(it -> patch.copyTo(text, it));
     InlineCredentials.hide(text);
     String yaml =
         Yaml.block(text).replaceAll("(?m)^( +storage: )\"(" + Scalars.SIZE + ")\"$", "$1$2");
     return Optional.of(yaml).filter(_ -> !fields.isEmpty());
-  }
-
-  /** Copies a field, with the names of the list items on its path. A removed field is null. */
-  private static void copy(JsonNode from, ObjectNode to, JsonPointer field) {
-    String key = field.getMatchingProperty();
-    JsonNode value = from.path(key);
-    if (field.tail().matches()) {
-      to.set(key, value.isMissingNode() ? to.nullNode() : value.deepCopy());
-    } else if (value.isArray()) {
-      JsonNode item = value.path(field.tail().getMatchingIndex());
-      copy(item, itemLike(item, Json.list(to, key)), field.tail().tail());
-    } else {
-      copy(value, Json.with(to, key), field.tail());
-    }
-  }
-
-  private static ObjectNode itemLike(JsonNode item, ArrayNode list) {
-    String name = TreeDiff.identity(item);
-    for (JsonNode present : list) {
-      if (TreeDiff.identity(present).equals(name)) {
-        return (ObjectNode) present;
-      }
-    }
-    if (item.has("name")) {
-      return list.addObject().put("name", name);
-    }
-    // PVC templates have no merge key, so each one is printed in full.
-    ObjectNode pvc = ((ObjectNode) item).deepCopy().retain("metadata", "spec");
-    Json.with(pvc, "metadata").remove("creationTimestamp");
-    list.add(pvc);
-    return pvc;
   }
 
   /** The values of a chart as the arguments of Helm's {@code --set}. */
@@ -109,8 +78,7 @@ public final class PatchText {
 
   /** The paths of the fields that a patch changes, with names for the items of lists. */
   public static List<String> changedFields(Patch patch) {
-    return patch.fields().stream()
-        .filter(it -> !Json.same(patch.original().at(it), patch.result().at(it)))
+    return patch.changedFields().stream()
         .map(it -> path(patch.result(), it).substring(1).replace("spec.template.spec.", ""))
         .toList();
   }

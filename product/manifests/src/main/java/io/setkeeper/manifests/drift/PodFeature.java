@@ -7,6 +7,7 @@ import io.setkeeper.manifests.pod.PodTls;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.PodPaths;
 import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.manifests.text.Patch;
 import io.setkeeper.manifests.text.TreeDiff;
 import java.util.ArrayList;
 import java.util.List;

@@ -9,6 +9,7 @@ import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.template.SecretEntry;
+import io.setkeeper.manifests.text.Patch;
 import io.setkeeper.manifests.users.SecretData;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

@@ -13,6 +13,7 @@ import io.setkeeper.manifests.pod.BackupSecrets;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.PodPaths;
 import io.setkeeper.manifests.template.PodTemplate;
+import io.setkeeper.manifests.text.Patch;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

@@ -5,6 +5,7 @@ import io.setkeeper.core.keys.Labels;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.template.PodTemplate;
@@ -41,6 +42,12 @@ public record DeclaredSet(
   public static Optional<DeclaredSet> of(Item item, Bundle bundle) {
     PodTemplate template = template(item, bundle);
     return template.member().map(member -> of(item, template, member));
+  }
+
+  /** The members or the routers of a StatefulSet that is known to have them. */
+  public static DeclaredSet of(Item item, ConfigMaps configMaps) {
+    PodTemplate template = new StatefulSetObject(item.tree()).template(configMaps);
+    return of(item, template, template.server().orElseThrow());
   }
 
   private static DeclaredSet of(Item item, PodTemplate template, MongodSpec member) {
@@ -168,5 +175,10 @@ public record DeclaredSet(
   /** The templates of the PVCs. */
   public List<? extends JsonNode> pvcs() {
     return new StatefulSetObject(item.tree()).claimTemplates();
+  }
+
+  /** Whether a PVC has the empty class, so that nothing provisions it. */
+  public boolean hasStaticStorage() {
+    return pvcs().stream().anyMatch(it -> PvcStorageClasses.of(it).equals(Optional.of("")));
   }
 }

@@ -78,6 +78,16 @@ public record ModernizeOptions(
         Optional.empty());
   }
 
+  /** The options that ask for no change. */
+  public static ModernizeOptions unchanged(String namespace) {
+    return new ModernizeOptions("", false, Optional.empty(), Optional.empty(), namespace);
+  }
+
+  /** The apiVersion of a PodDisruptionBudget. */
+  public String budgetVersion() {
+    return isBefore(KubernetesVersion.v1(21)) ? "policy/v1beta1" : "policy/v1";
+  }
+
   /** Whether new backups get a work volume by the size of the data. */
   public boolean choosesWorkVolume() {
     return backupWorkVolume.isEmpty()

@@ -56,4 +56,9 @@ public record NetworkSettings(
   public NetworkSettings withoutExternal() {
     return withExternal(Optional.empty(), Optional.empty());
   }
+
+  /** The option with which the user asks for access from outside. */
+  public String externalOption() {
+    return memberNames.isPresent() ? "--member-names" : "--external";
+  }
 }

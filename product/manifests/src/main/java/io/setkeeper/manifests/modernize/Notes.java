@@ -1,5 +1,6 @@
 package io.setkeeper.manifests.modernize;
 
+import io.setkeeper.manifests.desired.ClientAccess;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Bundle;
@@ -12,7 +13,6 @@ import io.setkeeper.manifests.network.PolicyRule;
 import io.setkeeper.manifests.network.PolicyRule.Direction;
 import io.setkeeper.manifests.pod.ServiceAccountToken;
 import io.setkeeper.manifests.pod.SpreadRules;
-import io.setkeeper.manifests.rule.ClientAccess;
 import io.setkeeper.manifests.rule.PreStopGate;
 import io.setkeeper.manifests.rule.RestrictedNamespace;
 import io.setkeeper.manifests.template.Container;

@@ -3,7 +3,6 @@ package io.setkeeper.manifests.rule;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Item;
-import io.setkeeper.manifests.model.KubernetesVersion;
 import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.model.Step;
 import io.setkeeper.manifests.text.Edit;
@@ -22,9 +21,6 @@ final class ApiVersions implements Rule {
   private static final JsonPointer FIELD = JsonPointer.compile("/apiVersion");
 
   private static final JsonPointer SELECTOR = JsonPointer.compile("/spec/selector");
-
-  /** The first version with policy/v1. */
-  static final KubernetesVersion POLICY_V1 = KubernetesVersion.v1(21);
 
   /**
    * The successor of an apiVersion.
@@ -80,7 +76,7 @@ final class ApiVersions implements Rule {
    * every pod of the namespace in v1. Without a selector it selects none in both.
    */
   private static Optional<Step> budget(Item item, ModernizeOptions options) {
-    String right = budgetVersion(options);
+    String right = options.budgetVersion();
     if (item.apiVersion().equals(right)) {
       return Optional.empty();
     }
@@ -103,11 +99,6 @@ final class ApiVersions implements Rule {
                 version.what() + ", without its empty selector",
                 version.why() + "; in policy/v1 an empty selector selects every pod")
             : version);
-  }
-
-  /** The apiVersion for a PodDisruptionBudget. */
-  static String budgetVersion(ModernizeOptions options) {
-    return options.isBefore(POLICY_V1) ? "policy/v1beta1" : "policy/v1";
   }
 
   private static Step step(Item item, String now, String why) {

@@ -2,6 +2,7 @@ package io.setkeeper.manifests.rule;
 
 import io.setkeeper.manifests.UnusableManifest;
 import io.setkeeper.manifests.json.Fields;
+import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.BackupOptions;
 import io.setkeeper.manifests.model.Bundle;
@@ -18,6 +19,7 @@ import io.setkeeper.manifests.template.BackupSupport;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.text.Edit;
 import io.setkeeper.manifests.text.Scalars;
+import io.setkeeper.manifests.text.Yaml;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -64,7 +66,7 @@ final class BackupProcess implements Rule.OfSet {
     boolean isTestedInPod = !hasJob && !options.disablesRestoreTest();
     Optional<Quantity> work =
         BackupDisk.volumeFor(set.pvcs())
-            .filter(_ -> options.choosesWorkVolume() && !hasStaticStorage(set))
+            .filter(_ -> options.choosesWorkVolume() && !set.hasStaticStorage())
             .filter(_ -> BackupDisk.needsCopy(isTestedInPod, set.mongod().image()));
     work.ifPresent(size -> BackupWorkVolume.change(set, editor, size, options));
     List<Edit> edits = new ArrayList<>(editor.edits());
@@ -74,17 +76,12 @@ final class BackupProcess implements Rule.OfSet {
     return new Step(
         set.item(),
         edits,
-        "container backup, and Secret %s with the repository".formatted(Names.of("Secret", set))
+        "container backup, and Secret %s with the repository".formatted(set.backupSecret())
             + work.map(
                     "; a work volume of %s for each pod, unless you pass --backup-work-volume none"
                         ::formatted)
                 .orElse(""),
         "requested with --backup: it takes backups, and verifies that they can be restored");
-  }
-
-  /** Nothing provisions a PVC whose class is empty. */
-  static boolean hasStaticStorage(DeclaredSet set) {
-    return set.pvcs().stream().anyMatch(it -> PvcStorageClasses.of(it).equals(Optional.of("")));
   }
 
   /** The Secrets that another set of the same cluster uses, or else those that the files have. */
@@ -121,13 +118,13 @@ final class BackupProcess implements Rule.OfSet {
 
   private static String storage(DeclaredSet set, BackupOptions backup, ModernizeOptions options) {
     if (options.backupIdentity().isPresent()) {
-      return Names.head("v1", "Secret", set)
+      return secret(set.backupSecret(), set)
           + "stringData:\n  RESTIC_REPOSITORY: %s\n".formatted(Scalars.text(backup.repository()))
           + options.backupIdentity().get().storageVariables(backup.repository()).entrySet().stream()
               .map(it -> "  %s: %s\n".formatted(it.getKey(), Scalars.text(it.getValue())))
               .collect(Collectors.joining());
     }
-    return Names.head("v1", "Secret", set)
+    return secret(set.backupSecret(), set)
         + """
         # Add the credentials of the storage, such as AWS_ACCESS_KEY_ID. Don't commit them.
         stringData:
@@ -136,8 +133,12 @@ final class BackupProcess implements Rule.OfSet {
             .formatted(Scalars.text(backup.repository()));
   }
 
+  private static String secret(String name, DeclaredSet set) {
+    return Yaml.block(Meta.create("v1", "Secret", set.item().namespace(), name)) + "\n";
+  }
+
   private static String password(DeclaredSet set) {
-    return Names.of("Secret", set) + "-password";
+    return set.backupSecret() + "-password";
   }
 
   /**
@@ -145,7 +146,7 @@ final class BackupProcess implements Rule.OfSet {
    * makes another password, and nobody could read the backups with that.
    */
   private static String password(DeclaredSet set, BackupOptions backup) {
-    return Names.head("v1", "Secret", password(set), set)
+    return secret(password(set), set)
         + """
         # Nobody can read the backups without this password: keep a copy of it outside the cluster. Don't commit it. Kubernetes
         # refuses to change it.

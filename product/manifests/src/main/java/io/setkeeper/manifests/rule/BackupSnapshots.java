@@ -1,6 +1,5 @@
 package io.setkeeper.manifests.rule;
 
-import io.setkeeper.core.keys.Labels;
 import io.setkeeper.manifests.UnusableManifest;
 import io.setkeeper.manifests.backup.SnapshotObjects;
 import io.setkeeper.manifests.json.Json;
@@ -10,7 +9,6 @@ import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.model.Step;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.text.Edit;
-import io.setkeeper.manifests.text.Scalars;
 import io.setkeeper.manifests.text.Yaml;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The rule that has the backups taken from VolumeSnapshots, if the user asks for it. It names the
- * class in the backup container, and gives the pods' account the permissions.
+ * class in the backup container.
  */
 final class BackupSnapshots implements Rule.OfSet {
   private static final String WHY =
@@ -30,8 +28,7 @@ final class BackupSnapshots implements Rule.OfSet {
 
   @Override
   public Stream<Step> due(DeclaredSet set, Bundle bundle, ModernizeOptions options) {
-    return options.snapshotClass().stream()
-        .flatMap(name -> Stream.concat(variable(set, name), permissions(set, bundle, options)));
+    return options.snapshotClass().stream().flatMap(name -> variable(set, name));
   }
 
   private static Stream<Step> variable(DeclaredSet set, String snapshotClass) {
@@ -60,53 +57,5 @@ final class BackupSnapshots implements Rule.OfSet {
     }
     return Stream.of(
         new Step(set.item(), edits, "backups from snapshots of class " + snapshotClass, WHY));
-  }
-
-  private static Stream<Step> permissions(
-      DeclaredSet set, Bundle bundle, ModernizeOptions options) {
-    String name = SnapshotObjects.nameFor(set.name());
-    return Stream.of("Role", "RoleBinding")
-        .filter(kind -> bundle.find(kind, name, set.item()).isEmpty())
-        .map(kind ->
-            Step.adding(
-                set.item(),
-                head(kind, name, set)
-                    + (kind.equals("Role") ? rules(name) : Permissions.grant(name, set, options)),
-                kind + " " + name,
-                "so that the pods' ServiceAccount may create pods",
-                WHY));
-  }
-
-  private static String head(String kind, String name, DeclaredSet set) {
-    return Names.head(Permissions.RBAC, kind, name, set)
-        + "  labels:\n    %s: %s\n".formatted(Labels.SNAPSHOT_OF, Scalars.text(set.name()));
-  }
-
-  private static String rules(String name) {
-    return
-"""
-rules:
-# Whoever may create pods can read every Secret of the namespace.
-# Kubernetes can't restrict `create` by name.
-- apiGroups: [snapshot.storage.k8s.io]
-  resources: [volumesnapshots]
-  verbs: [create]
-- apiGroups: [""]
-  resources: [persistentvolumeclaims, pods]
-  verbs: [create]
-- apiGroups: [snapshot.storage.k8s.io]
-  resources: [volumesnapshots]
-  resourceNames: [NAME]
-  verbs: [get, delete]
-- apiGroups: [""]
-  resources: [persistentvolumeclaims, pods]
-  resourceNames: [NAME]
-  verbs: [get, delete]
-- apiGroups: [""]
-  resources: [pods/log]
-  resourceNames: [NAME]
-  verbs: [get]
-"""
-        .replace("NAME", name);
   }
 }

@@ -6,6 +6,7 @@ import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.ModernizeOptions;
+import io.setkeeper.manifests.model.PvcStorageClasses;
 import io.setkeeper.manifests.model.Step;
 import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.template.BackupDisk;

@@ -1,5 +1,6 @@
 package io.setkeeper.manifests.rule;
 
+import io.setkeeper.manifests.desired.ClientAccess;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.ModernizeOptions;

@@ -20,7 +20,7 @@ import tools.jackson.databind.node.StringNode;
  * gives each pod a name, and the names must resolve before their pods are ready.
  */
 public final class HeadlessService implements Rule.OfSet {
-  static final String FIELD = "publishNotReadyAddresses";
+  private static final String FIELD = "publishNotReadyAddresses";
   private static final String ADDRESS = "clusterIP";
   private static final String NONE = "None";
   private static final String OLD = "service.alpha.kubernetes.io/tolerate-unready-endpoints";

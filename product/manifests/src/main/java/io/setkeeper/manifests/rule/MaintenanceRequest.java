@@ -1,16 +1,14 @@
 package io.setkeeper.manifests.rule;
 
-import io.setkeeper.core.keys.Labels;
+import io.setkeeper.manifests.desired.MaintenanceCronJob;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.MaintenanceAnnotations;
 import io.setkeeper.manifests.model.MaintenanceOptions;
 import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.model.Step;
-import io.setkeeper.manifests.text.Edit;
 import io.setkeeper.manifests.text.TreeDiff;
 import java.util.List;
 import java.util.Optional;
@@ -21,8 +19,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The rule that writes the user's {@link MaintenanceOptions} into a StatefulSet's annotations, or
- * removes its CronJob. The other rules derive the objects from these annotations.
+ * The rule that writes the user's {@link MaintenanceOptions} into a StatefulSet's annotations. The
+ * {@link MaintenanceCronJob} follows from these.
  */
 final class MaintenanceRequest implements Rule.OfSet {
   @Override
@@ -31,16 +29,15 @@ final class MaintenanceRequest implements Rule.OfSet {
     JsonNode before = set.item().tree();
     ObjectNode after = before.deepCopy().asObject();
     ObjectNode annotations = Json.with(after, "metadata", "annotations");
-    boolean isOff = wanted.cronJob().equals(Optional.of(false));
-    if (isOff) {
+    if (wanted.cronJob().equals(Optional.of(false))) {
       annotations.remove(MaintenanceAnnotations.SCHEDULE);
     } else {
-      schedule(set, bundle, wanted)
+      schedule(set, bundle, options)
           .ifPresent(it -> annotations.put(MaintenanceAnnotations.SCHEDULE, it));
     }
     new TreeMap<>(wanted.annotations()).forEach(annotations::put);
     if (Fields.strings(annotations).equals(Fields.strings(before, "metadata", "annotations"))) {
-      return isOff ? removals(set, bundle) : Stream.empty();
+      return Stream.empty();
     }
     if (annotations.isEmpty()) {
       Json.with(after, "metadata").remove("annotations");
@@ -55,26 +52,15 @@ final class MaintenanceRequest implements Rule.OfSet {
 
   /** The annotation follows a schedule that the user has edited in the CronJob. */
   private static Optional<String> schedule(
-      DeclaredSet set, Bundle bundle, MaintenanceOptions wanted) {
-    return MaintenanceCronJob.find("CronJob", MaintenanceCronJob.name(set), set, bundle)
+      DeclaredSet set, Bundle bundle, ModernizeOptions options) {
+    return new MaintenanceCronJob(set, bundle, options)
+        .existing()
         .flatMap(it -> Fields.optional(it.tree(), "spec", "schedule"))
         .or(() ->
-            wanted
+            options
+                .maintenance()
                 .cronJob()
                 .filter(_ -> !MaintenanceAnnotations.isScheduled(set.item().tree()))
                 .map(_ -> MaintenanceOptions.DEFAULT_SCHEDULE));
-  }
-
-  private static Stream<Step> removals(DeclaredSet set, Bundle bundle) {
-    return bundle.items().stream()
-        .filter(it -> bundle.together(it, set.item()))
-        .filter(
-            it -> set.deploymentName().equals(Meta.labels(it.tree()).get(Labels.MAINTENANCE_OF)))
-        .map(it ->
-            Step.of(
-                it,
-                new Edit.Drop(),
-                "removed; kubectl apply does not delete it from the cluster",
-                "requested with --no-maintenance"));
   }
 }

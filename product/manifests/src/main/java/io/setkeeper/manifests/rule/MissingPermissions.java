@@ -1,6 +1,9 @@
 package io.setkeeper.manifests.rule;
 
 import io.setkeeper.core.sharding.ClusterRole;
+import io.setkeeper.manifests.desired.Grant;
+import io.setkeeper.manifests.desired.Permissions;
+import io.setkeeper.manifests.desired.RelatedObjects;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Bundle;
@@ -9,7 +12,6 @@ import io.setkeeper.manifests.model.Item;
 import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.model.Step;
 import io.setkeeper.manifests.text.Edit;
-import io.setkeeper.manifests.text.ParsedFile;
 import io.setkeeper.manifests.text.Yaml;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,37 +27,31 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class MissingPermissions implements Rule.OfSet {
   private static final JsonPointer RULES = JsonPointer.compile("/rules");
-  static final String COORDINATOR_RULE =
-      """
-      apiGroups: [apps]
-      resources: [statefulsets]
-      verbs: [get, list, watch]
-      """;
 
   @Override
   public Stream<Step> due(DeclaredSet set, Bundle bundle, ModernizeOptions options) {
     return Stream.concat(
         ofCoordinator(set, bundle),
-        role(set, bundle).stream().flatMap(it -> ofSidecar(it, set, bundle, options)));
+        role(set, bundle).stream().flatMap(it -> ofSidecar(it, set, bundle)));
   }
 
   private static Optional<Item> role(DeclaredSet set, Bundle bundle) {
     return bundle
-        .find("Role", Names.of("Role", set), set.item())
+        .find("Role", set.addedName(), set.item())
         .filter(role -> !role.tree().path("rules").isEmpty());
   }
 
   /** A verb that the user has restricted to certain names stays restricted. */
-  private static Stream<Step> ofSidecar(
-      Item role, DeclaredSet set, Bundle bundle, ModernizeOptions options) {
+  private static Stream<Step> ofSidecar(Item role, DeclaredSet set, Bundle bundle) {
     List<ObjectNode> granted =
         rules(Stream.concat(Stream.of(role.tree()), bound(set, bundle))).toList();
     List<Step> steps = new ArrayList<>();
     for (ObjectNode rule :
-        rules(ParsedFile.of("", Permissions.role(set, options)).trees().stream()).toList()) {
+        Fields.objects(new Permissions(set, bundle).sidecarRole().tree(), "rules")) {
       String group = Fields.texts(rule, "apiGroups").getFirst();
       String resource = Fields.texts(rule, "resources").getFirst();
-      Json.list(rule, "verbs").removeIf(verb -> allow(granted, group, resource, verb.asString()));
+      Json.list(rule, "verbs")
+          .removeIf(verb -> Grant.allow(granted, group, resource, verb.asString()));
       String verbs = String.join(", ", Fields.texts(rule, "verbs"));
       if (!verbs.isEmpty()) {
         steps.add(
@@ -78,7 +74,7 @@ public final class MissingPermissions implements Rule.OfSet {
         .map(role ->
             Step.of(
                 role,
-                new Edit.Append(RULES, COORDINATOR_RULE),
+                new Edit.Append(RULES, Permissions.OF_COORDINATOR.yaml()),
                 "may read all StatefulSets of the namespace",
                 "the sidecar of the config servers finds shards and routers by their label"))
         .stream();
@@ -111,18 +107,7 @@ public final class MissingPermissions implements Rule.OfSet {
 
   private static boolean areIn(Stream<JsonNode> roles) {
     List<ObjectNode> rules = rules(roles).filter(it -> it.path("resourceNames").isEmpty()).toList();
-    return Stream.of("list", "watch").allMatch(verb -> allow(rules, "apps", "statefulsets", verb));
-  }
-
-  static boolean allow(List<ObjectNode> rules, String group, String resource, String verb) {
-    return rules.stream()
-        .anyMatch(it ->
-            has(it, "apiGroups", group)
-                && has(it, "resources", resource)
-                && has(it, "verbs", verb));
-  }
-
-  private static boolean has(JsonNode rule, String field, String value) {
-    return Fields.texts(rule, field).stream().anyMatch(it -> it.equals(value) || it.equals("*"));
+    return Stream.of("list", "watch")
+        .allMatch(verb -> Grant.allow(rules, "apps", "statefulsets", verb));
   }
 }

@@ -1,5 +1,6 @@
 package io.setkeeper.manifests.rule;
 
+import io.setkeeper.manifests.desired.Grant;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.DeclaredSet;
@@ -31,7 +32,7 @@ public final class OwnPodsOnly implements Rule.OfSet {
   /** The change that the set's Role needs; empty if there is none. */
   public static Optional<Step> step(DeclaredSet set, Bundle bundle) {
     return bundle
-        .find("Role", Names.of("Role", set), set.item())
+        .find("Role", set.addedName(), set.item())
         .map(role ->
             new Step(
                 role,
@@ -59,13 +60,13 @@ public final class OwnPodsOnly implements Rule.OfSet {
   }
 
   private static boolean patchesPods(ObjectNode rule) {
-    return MissingPermissions.allow(List.of(rule), "", "pods", PATCH);
+    return Grant.allow(List.of(rule), "", "pods", PATCH);
   }
 
   /** A rule with wildcards or with further resources is the user's, and stays. */
   private static List<Edit.Within> edits(JsonNode role, JsonNode statefulSet) {
     List<ObjectNode> rules = Fields.objects(role, "rules");
-    List<String> pods = ResourceNames.pods(statefulSet);
+    List<String> pods = Grant.pods(statefulSet);
     List<String> named =
         rules.stream()
             .filter(OwnPodsOnly::patchesPods)
@@ -80,7 +81,7 @@ public final class OwnPodsOnly implements Rule.OfSet {
       if (Fields.texts(rule, "resources").equals(List.of("pods"))
           && verbs.contains(PATCH)
           && (rule.path(NAMES).isEmpty() || !namesAll)) {
-        String own = ResourceNames.rule("", "pods", pods, PATCH).strip();
+        String own = Grant.named("", "pods", pods, PATCH).yaml().strip();
         JsonPointer at = RULES.appendIndex(i);
         return List.of(
             i + 1 < rules.size()

@@ -1,5 +1,7 @@
 package io.setkeeper.manifests.rule;
 
+import io.setkeeper.manifests.desired.ClientAccess;
+import io.setkeeper.manifests.desired.ExternalPolicy;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.DeclaredSet;

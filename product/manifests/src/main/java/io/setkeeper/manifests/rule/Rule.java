@@ -1,10 +1,14 @@
 package io.setkeeper.manifests.rule;
 
+import io.setkeeper.manifests.desired.Comparison;
+import io.setkeeper.manifests.desired.Desired;
+import io.setkeeper.manifests.desired.DesiredObjects;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.model.Step;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** A rule that manifests should follow. */
@@ -31,30 +35,22 @@ public interface Rule {
         bundle.setsAndRouters().flatMap(set -> rule.due(set, bundle, options));
   }
 
-  /** The rules that only add objects beside a StatefulSet, or complete those. */
-  List<Rule> COMPANIONS =
-      List.of(
-          withRouters(new CompanionObjects()),
-          each(new UserPermissions()),
-          each(ActiveTls::objects),
-          withRouters(new PolicyAdditions()),
-          each(new BackupSnapshots()),
-          each(new MaintenancePermissions()));
-
-  /** The rule that adds the maintenance CronJob, of which a sharded cluster has only one. */
-  Rule CRON_JOB = each(new MaintenanceSchedule());
-
-  /** The same for the CronJob of the restore test. */
-  Rule RESTORE_TEST = each(new RestoreTestObjects());
+  /** The rule that gives every set and its routers some of their {@link DesiredObjects}. */
+  static Rule objects(Function<DesiredObjects, Stream<Desired>> which) {
+    return withRouters((set, bundle, options) ->
+        which
+            .apply(new DesiredObjects(set, bundle, options))
+            .flatMap(new Comparison(set, bundle)::steps));
+  }
 
   /** The rules that give a new part of a sharded cluster its objects. */
   List<Rule> AROUND_A_PART =
-      Stream.of(
-              List.of(each(new ServiceAccountRule()), withRouters(new SchedulingRules())),
-              COMPANIONS,
-              List.of(withRouters(new ExternalRoutes())))
-          .flatMap(List::stream)
-          .toList();
+      List.of(
+          each(new ServiceAccountRule()),
+          withRouters(new SchedulingRules()),
+          withRouters(new ExternalRequest()),
+          objects(DesiredObjects::ofStatefulSet),
+          withRouters(new PolicyAdditions()));
 
   /** All rules, in the order in which they are applied. */
   List<Rule> ALL =
@@ -63,7 +59,7 @@ public interface Rule {
           withRouters(new SelectorRule()),
           each(new DistinctLabel()),
           withRouters(new HeadlessService()),
-          each(new PvcStorageClasses()),
+          each(new RequestedStorageClass()),
           new RemovedProvisioners(),
           each(new RefusedOptions()),
           withRouters(new BindAll()),
@@ -82,20 +78,19 @@ public interface Rule {
           each(new LastLogLines()),
           each(new ServiceAccountRule()),
           withRouters(new SchedulingRules()),
-          withRouters(new CompanionObjects()),
+          withRouters(new ExternalRequest()),
+          // The following rules complete these objects.
+          objects(DesiredObjects::basic),
           withRouters(new ClusterLabel()),
           each(new MissingPermissions()),
           each(new OwnPodsOnly()),
-          withRouters(new ExternalRoutes()),
-          each(new UserPermissions()),
-          withRouters((set, bundle, _) -> ActiveTls.volume(set, bundle)),
-          each(ActiveTls::objects),
+          withRouters(new ActiveTls()),
           withRouters(new PolicyAdditions()),
           each(new BackupProcess()),
           each(new BackupIdentityRule()),
           each(new BackupWorkVolume()),
           each(new NoRestoreTest()),
-          each((set, _, options) -> RestoreTestObjects.move(set, options)),
+          each((set, _, options) -> RestoreTestRequest.move(set, options)),
           each(new BackupPauseWrites()),
           each(new BackupOnNode()),
           each(new BackupSnapshots()),
@@ -103,8 +98,6 @@ public interface Rule {
           each((set, _, _) -> BackupProcess.seed(set)),
           each(new NativeSidecar()),
           each(new MaintenanceRequest()),
-          each(new MaintenancePermissions()),
-          CRON_JOB,
-          each(RestoreTestObjects::annotate),
-          RESTORE_TEST);
+          each(RestoreTestRequest::annotate),
+          objects(DesiredObjects::all));
 }

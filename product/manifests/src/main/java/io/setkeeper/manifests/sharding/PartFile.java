@@ -1,12 +1,13 @@
 package io.setkeeper.manifests.sharding;
 
 import io.setkeeper.core.sharding.ClusterRole;
+import io.setkeeper.manifests.desired.DesiredObjects;
+import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.KubernetesVersion;
 import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.model.NetworkSettings;
 import io.setkeeper.manifests.model.Spreading;
 import io.setkeeper.manifests.model.StatefulSetObject;
-import io.setkeeper.manifests.modernize.Companions;
 import io.setkeeper.manifests.modernize.ExplanatoryComments;
 import io.setkeeper.manifests.modernize.Modernizer;
 import io.setkeeper.manifests.modernize.Result;
@@ -49,7 +50,10 @@ public record PartFile(String name, String text) {
     StatefulSetObject part = new StatefulSetObject(statefulSet);
     PodTemplate pod = part.template(ConfigMaps.NONE);
     ModernizeOptions options =
-        Companions.options(part, kubernetes, network.ports()).withSpread(spread);
+        ModernizeOptions.unchanged(Json.namespace(statefulSet))
+            .withKubernetes(kubernetes)
+            .withNetwork(new NetworkSettings(false, false, network.ports()))
+            .withSpread(spread);
     if (pod.router().isPresent()) {
       options =
           options.withNetwork(
@@ -59,7 +63,7 @@ public record PartFile(String name, String text) {
     String base =
         "---\n# Gives each pod its stable name.\n%s\n---\n# %s\n%s\n"
             .formatted(
-                Yaml.block(Companions.service(part, ConfigMaps.NONE)),
+                Yaml.block(DesiredObjects.of(statefulSet, ConfigMaps.NONE).governingService()),
                 purpose(pod.role().orElseThrow()),
                 Yaml.block(statefulSet));
     Result result = Modernizer.applyOnly(Rule.AROUND_A_PART, new Source(name, base), options);

@@ -23,6 +23,16 @@ public final class Yaml {
         .setBufferSize(Math.max(SMALLEST_BUFFER, text.length() / MOST_REFILLS));
   }
 
+  /** The content of YAML that Setkeeper has written. */
+  public static JsonNode parse(String yaml) {
+    return Tree.of(yaml);
+  }
+
+  /** The lines of a text as comments. */
+  public static String comment(String text) {
+    return text.lines().map(it -> "# " + it + "\n").collect(Collectors.joining());
+  }
+
   /** A map with one indented line for each entry. */
   public static String map(Map<String, String> map, int indent) {
     return map.entrySet().stream()

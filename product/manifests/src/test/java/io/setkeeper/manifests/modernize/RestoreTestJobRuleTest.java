@@ -3,6 +3,8 @@ package io.setkeeper.manifests.modernize;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.setkeeper.manifests.desired.RestoreTestCronJob;
+import io.setkeeper.manifests.desired.RestoreTestFields;
 import io.setkeeper.manifests.drift.Aspect;
 import io.setkeeper.manifests.drift.Drift;
 import io.setkeeper.manifests.json.Json;
@@ -10,9 +12,10 @@ import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.ModernizeOptions;
-import io.setkeeper.manifests.rule.RestoreTestCronJob;
 import io.setkeeper.manifests.template.BackupDisk;
+import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.text.ParsedFile;
+import io.setkeeper.manifests.text.Patch;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -160,10 +163,17 @@ class RestoreTestJobRuleTest {
     JsonNode left = find(Runs.of(SET, Runs.backup()), "CronJob").orElseThrow();
     JsonNode wanted = Json.parse(left.toString().replace("db-backup-password", "other"));
 
-    assertThat(RestoreTestCronJob.patch(left, left)).isEmpty();
-    assertThat(RestoreTestCronJob.patch(left, wanted).orElseThrow().toString())
-        .contains("other")
-        .doesNotContain("claimName");
+    PodTemplate.ofSpec(RestoreTestCronJob.pod(wanted)).volumes().stream()
+        .filter(it -> it.has("persistentVolumeClaim"))
+        .forEach(it -> it.retain("name").putObject("emptyDir"));
+
+    Patch patch = RestoreTestFields.ACCESS.compare(left, wanted);
+
+    assertThat(RestoreTestFields.ACCESS.compare(left, left).changes()).isFalse();
+    assertThat(patch.forApiServer().toString()).contains("\"name\":\"restore-test\"", "other");
+    assertThat(patch.result().toString())
+        .contains("claimName")
+        .doesNotContain("db-backup-password");
   }
 
   @Test

@@ -9,7 +9,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Kind;
-import io.setkeeper.manifests.rule.PvcStorageClasses;
+import io.setkeeper.manifests.model.PvcStorageClasses;
 import io.setkeeper.remote.cluster.KubeSession;
 import io.setkeeper.remote.cluster.Ref;
 import java.util.List;

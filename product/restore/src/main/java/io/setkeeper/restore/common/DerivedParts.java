@@ -1,10 +1,10 @@
 package io.setkeeper.restore.common;
 
 import io.setkeeper.core.keys.Labels;
+import io.setkeeper.manifests.desired.MaintenanceCronJob;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.PodReferences;
-import io.setkeeper.manifests.rule.MaintenanceCronJob;
 import io.setkeeper.manifests.sharding.ClusterParts;
 import io.setkeeper.manifests.sharding.PartFile;
 import io.setkeeper.manifests.template.PodTemplate;

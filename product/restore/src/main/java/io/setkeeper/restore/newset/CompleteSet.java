@@ -4,14 +4,14 @@ import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.keys.Labels;
 import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.engine.certificate.CertificateSecrets;
+import io.setkeeper.manifests.desired.DesiredObjects;
+import io.setkeeper.manifests.desired.MaintenanceCronJob;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.json.PodSelector;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
-import io.setkeeper.manifests.modernize.Companions;
-import io.setkeeper.manifests.rule.MaintenanceCronJob;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.restore.common.Original;
@@ -99,7 +99,7 @@ record CompleteSet(Original from, ObjectCopies copies, boolean isPermanent) {
   private Stream<Manifest> generated(ObjectNode statefulSet) {
     boolean hasBudget =
         from.related().stream().anyMatch(it -> it.ref().type() == Kind.POD_DISRUPTION_BUDGET);
-    return Companions.of(statefulSet, from.template().configMaps()).stream()
+    return DesiredObjects.of(statefulSet, from.template().configMaps()).trees().stream()
         .map(it -> Original.manifest(Kind.named(Meta.kind(it)).orElseThrow(), it))
         .filter(it ->
             switch (it.ref().type()) {

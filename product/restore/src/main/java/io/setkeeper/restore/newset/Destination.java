@@ -5,11 +5,13 @@ import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.OperationReason;
 import io.setkeeper.engine.StepResult;
+import io.setkeeper.manifests.desired.RestoreTestCronJob;
+import io.setkeeper.manifests.desired.RestoreTestFields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
-import io.setkeeper.manifests.rule.RestoreTestCronJob;
+import io.setkeeper.manifests.text.Patch;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.ObjectCreation;
@@ -199,9 +201,12 @@ final class Destination {
 
   /** A restore test that a former set has left must use the restored set's repository. */
   private String adapt(Manifest kept) {
-    Optional<ObjectNode> patch =
-        kube().find(kept.ref()).flatMap(it -> RestoreTestCronJob.patch(it, kept.object()));
-    patch.ifPresent(it -> kube().patch(kept.ref(), it));
+    Optional<Patch> patch =
+        kube()
+            .find(kept.ref())
+            .map(it -> RestoreTestFields.ACCESS.compare(it, kept.object()))
+            .filter(Patch::changes);
+    patch.ifPresent(it -> kube().patch(kept.ref(), it.forApiServer()));
     return patch.isPresent() ? " configured" : " kept";
   }
 

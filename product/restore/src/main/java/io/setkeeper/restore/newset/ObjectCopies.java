@@ -4,13 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.keys.Labels;
+import io.setkeeper.manifests.desired.ExternalPolicy;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.pod.PodEditor;
-import io.setkeeper.manifests.rule.ExternalPolicy;
 import io.setkeeper.manifests.rule.OwnPodsOnly;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.users.SecretData;

@@ -3,8 +3,10 @@ package io.setkeeper.restore.newset;
 import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.core.plan.sharding.ClusterPlanReason;
 import io.setkeeper.engine.ToleranceNotes;
+import io.setkeeper.manifests.desired.RestoreTestCronJob;
+import io.setkeeper.manifests.desired.RestoreTestFields;
 import io.setkeeper.manifests.model.Kind;
-import io.setkeeper.manifests.rule.RestoreTestCronJob;
+import io.setkeeper.manifests.text.Patch;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.restore.common.Original;
@@ -44,10 +46,13 @@ record RestoredPart(Original original, RestoreManifests manifests, RestoreReques
 
   /** The restore test's CronJob has mongod's image. */
   private static Manifest withImageOf(ObjectNode statefulSet, Manifest other) {
-    ObjectNode object = other.object().deepCopy();
-    RestoreTestCronJob.container(object)
-        .ifPresent(it -> it.tree().asObject().setAll(RestoreTestCronJob.followed(statefulSet)));
-    return new Manifest(other.file(), other.ref(), object);
+    if (RestoreTestCronJob.container(other.object()).isEmpty()) {
+      return other;
+    }
+    Patch patch =
+        RestoreTestFields.IMAGE_AND_SECRETS.compare(
+            other.object(), RestoreTestCronJob.of(statefulSet));
+    return new Manifest(other.file(), other.ref(), patch.result().asObject());
   }
 
   /** The Secrets with credentials for the repository that a healthy set does not need. */

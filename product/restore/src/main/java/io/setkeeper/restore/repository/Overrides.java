@@ -2,9 +2,9 @@ package io.setkeeper.restore.repository;
 
 import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.model.PvcStorageClasses;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.manifests.pod.PodEditor;
-import io.setkeeper.manifests.rule.PvcStorageClasses;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.ImageName;
 import io.setkeeper.manifests.template.PodTemplate;

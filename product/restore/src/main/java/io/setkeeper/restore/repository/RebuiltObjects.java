@@ -3,6 +3,7 @@ package io.setkeeper.restore.repository;
 import io.setkeeper.core.users.Principal;
 import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.engine.RandomSecrets;
+import io.setkeeper.manifests.desired.DesiredObjects;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
@@ -10,7 +11,6 @@ import io.setkeeper.manifests.json.PodSelector;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
-import io.setkeeper.manifests.modernize.Companions;
 import io.setkeeper.manifests.pod.PodReferences;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.users.DeclarationSecrets;
@@ -39,7 +39,7 @@ record RebuiltObjects(LostSet lost, ObjectNode statefulSet, SecretsAndConfigMaps
   List<Manifest> around(Optional<ObjectNode> backup) {
     List<ObjectNode> all = new ArrayList<>();
     lost.given(Kind.NAMESPACE, Json.namespace(statefulSet)).ifPresent(all::add);
-    Companions.of(statefulSet, contents.configMaps()).stream()
+    DesiredObjects.of(statefulSet, contents.configMaps()).trees().stream()
         .flatMap(this::choose)
         .forEach(all::add);
     ArrayNode pod = Json.array().add(PodTemplate.of(statefulSet).spec());

@@ -14,6 +14,7 @@ import io.setkeeper.engine.certificate.SetNames;
 import io.setkeeper.manifests.backup.KeptStatefulSet;
 import io.setkeeper.manifests.check.Checks;
 import io.setkeeper.manifests.check.Scope;
+import io.setkeeper.manifests.desired.DesiredObjects;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.live.ServerFields;
@@ -21,7 +22,6 @@ import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.ExpandedStorage;
 import io.setkeeper.manifests.model.OplogAnnotations;
 import io.setkeeper.manifests.model.StatefulSetObject;
-import io.setkeeper.manifests.modernize.Companions;
 import io.setkeeper.manifests.modernize.Source;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.manifests.pod.PodEditor;
@@ -114,7 +114,7 @@ class CompleteSetTest {
     original = new ArrayList<>(CREATED.stream().map(ObjectNode::deepCopy).toList());
     ObjectNode statefulSet = find(original, "StatefulSet/shop");
     PodTls.mountActiveSecret(PodEditor.of(statefulSet));
-    Companions.of(statefulSet, ConfigMaps.NONE).stream()
+    DesiredObjects.of(statefulSet, ConfigMaps.NONE).trees().stream()
         .filter(it -> id(it).endsWith("-active"))
         .forEach(original::add);
     find(original, "Secret/shop-tls-active").putObject("data").put("ca.crt", "b2xk");

@@ -3,7 +3,7 @@ package io.setkeeper.status.problem;
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.manifests.rule.PvcStorageClasses;
+import io.setkeeper.manifests.model.PvcStorageClasses;
 import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;

@@ -2,7 +2,7 @@ package io.setkeeper.sandbox.kinds;
 
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.manifests.rule.PvcStorageClasses;
+import io.setkeeper.manifests.model.PvcStorageClasses;
 import io.setkeeper.sandbox.store.Admission;
 import io.setkeeper.sandbox.store.ObjectStore;
 import io.setkeeper.sandbox.store.ResourceType;

@@ -3,7 +3,7 @@ package io.setkeeper.server.manifest;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
-import io.setkeeper.manifests.rule.PvcStorageClasses;
+import io.setkeeper.manifests.model.PvcStorageClasses;
 import io.setkeeper.remote.cluster.Manifest;
 import io.setkeeper.remote.cluster.Ref;
 import java.util.ArrayList;

@@ -7,7 +7,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.StatusConditions;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.PodObject;
-import io.setkeeper.manifests.rule.PvcStorageClasses;
+import io.setkeeper.manifests.model.PvcStorageClasses;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.status.problem.PodVolumes;

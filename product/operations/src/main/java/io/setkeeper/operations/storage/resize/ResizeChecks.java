@@ -9,7 +9,7 @@ import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Pvcs;
 import io.setkeeper.manifests.json.Quantity;
-import io.setkeeper.manifests.rule.PvcStorageClasses;
+import io.setkeeper.manifests.model.PvcStorageClasses;
 import io.setkeeper.manifests.template.PodTemplate;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -8,7 +8,7 @@ import io.setkeeper.engine.progress.OperationProgress;
 import io.setkeeper.engine.progress.ProgressReason;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Pvcs;
-import io.setkeeper.manifests.rule.PvcStorageClasses;
+import io.setkeeper.manifests.model.PvcStorageClasses;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

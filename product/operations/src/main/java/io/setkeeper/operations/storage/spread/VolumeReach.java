@@ -9,7 +9,7 @@ import io.setkeeper.manifests.json.NodeSelector;
 import io.setkeeper.manifests.json.Pvcs;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.Kind;
-import io.setkeeper.manifests.rule.PvcStorageClasses;
+import io.setkeeper.manifests.model.PvcStorageClasses;
 import io.setkeeper.operations.storage.replace.MemberObjects;
 import io.setkeeper.operations.storage.replace.MemberReader;
 import io.setkeeper.remote.cluster.Kube;

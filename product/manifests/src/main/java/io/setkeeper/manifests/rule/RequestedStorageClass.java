@@ -2,15 +2,13 @@ package io.setkeeper.manifests.rule;
 
 import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Item;
 import io.setkeeper.manifests.model.ModernizeOptions;
-import io.setkeeper.manifests.model.StatefulSetObject;
+import io.setkeeper.manifests.model.PvcStorageClasses;
 import io.setkeeper.manifests.model.Step;
 import io.setkeeper.manifests.template.PodPaths;
-import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.text.Edit;
 import io.setkeeper.manifests.text.Scalars;
 import java.util.ArrayList;
@@ -20,7 +18,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tools.jackson.core.JsonPointer;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
 
 /**
@@ -28,7 +25,7 @@ import tools.jackson.databind.node.StringNode;
  * stay as they are, also if an annotation names the class: Kubernetes still honours it, and a
  * changed claim template would mean to create a running StatefulSet again.
  */
-public final class PvcStorageClasses implements Rule.OfSet {
+final class RequestedStorageClass implements Rule.OfSet {
   private static final String FIELD = "storageClassName";
 
   @Override
@@ -38,40 +35,6 @@ public final class PvcStorageClasses implements Rule.OfSet {
             IntStream.range(0, set.pvcs().size())
                 .mapToObj(i -> step(set.item(), PodPaths.CLAIM_TEMPLATES.appendIndex(i), wanted))
                 .flatMap(Optional::stream));
-  }
-
-  /**
-   * The StorageClass that a PVC names; empty for the cluster's default. The annotation wins over
-   * the field. An empty name means a volume without a class.
-   */
-  public static Optional<String> of(JsonNode pvc) {
-    for (JsonNode named :
-        List.of(
-            Json.at(pvc, "metadata", "annotations", WellKnownKeys.BETA_STORAGE_CLASS),
-            Json.at(pvc, "spec", FIELD))) {
-      if (named.isString()) {
-        return Optional.of(named.asString());
-      }
-    }
-    return Optional.empty();
-  }
-
-  /** The templates of all PVCs that the pods get. */
-  public static List<ObjectNode> templates(JsonNode statefulSet) {
-    List<ObjectNode> pvcs = new ArrayList<>(new StatefulSetObject(statefulSet).claimTemplates());
-    for (ObjectNode volume : PodTemplate.of(statefulSet).volumes()) {
-      if (Json.at(volume, "ephemeral", "volumeClaimTemplate") instanceof ObjectNode pvc) {
-        pvcs.add(pvc);
-      }
-    }
-    return pvcs;
-  }
-
-  /** Whether PVCs that name no class get this StorageClass. */
-  public static boolean isDefault(JsonNode storageClass) {
-    return Stream.of("storageclass", "storageclass.beta")
-        .anyMatch(it ->
-            Meta.annotation(storageClass, it + ".kubernetes.io/is-default-class").equals("true"));
   }
 
   private static Optional<Step> step(Item item, JsonPointer at, String wanted) {
@@ -90,7 +53,7 @@ public final class PvcStorageClasses implements Rule.OfSet {
                 edits,
                 "PVC template %s: %s %s".formatted(Json.name(pvc), FIELD, wanted),
                 "requested with --storage-class"
-                    + of(pvc)
+                    + PvcStorageClasses.of(pvc)
                         .filter(now -> !now.equals(wanted))
                         .map(now -> ", in place of " + now)
                         .orElse("")));

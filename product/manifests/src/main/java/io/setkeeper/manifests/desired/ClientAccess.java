@@ -1,12 +1,12 @@
-package io.setkeeper.manifests.rule;
+package io.setkeeper.manifests.desired;
 
 import io.setkeeper.core.keys.Labels;
+import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Item;
-import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.network.Ipv6Options;
 import io.setkeeper.manifests.network.Mesh;
 import io.setkeeper.manifests.network.Port;
@@ -92,11 +92,6 @@ public final class ClientAccess {
         .anyMatch(policy -> policy.text().selector().isEmpty());
   }
 
-  static boolean needsNoPolicy(DeclaredSet set, Bundle bundle) {
-    return policies(set, bundle).findAny().isPresent()
-        || outside(set, bundle).findAny().isPresent();
-  }
-
   /** The ports of the containers that run beside mongod and the sidecar, in ascending order. */
   public static List<Port> otherPorts(DeclaredSet set) {
     return Stream.concat(
@@ -116,12 +111,12 @@ public final class ClientAccess {
    * Whether a new policy lets only the pods of a sharded cluster reach mongod. Pods that have yet
    * to get its label may be running, and would be cut off from each other.
    */
-  static boolean isForClusterOnly(DeclaredSet set) {
+  public static boolean isForClusterOnly(DeclaredSet set) {
     return set.isBehindRouters() && set.labels().containsKey(Labels.CLUSTER);
   }
 
   /** A rule that allows these ports for the clients, as an item of {@code ingress}. */
-  static String clientRule(List<Integer> ports) {
+  public static String clientRule(List<Integer> ports) {
     String list = ports.stream().map(String::valueOf).collect(Collectors.joining("\n    - port: "));
     return CLIENTS.replace("PORT", list).replaceFirst("-", " ").indent(-4);
   }
@@ -137,10 +132,31 @@ public final class ClientAccess {
         .replace("LABEL", Yaml.map(Map.of(Labels.CLUSTER, set.cluster().orElseThrow()), 0));
   }
 
-  static String policy(DeclaredSet set, ModernizeOptions options) {
+  static DesiredObject policy(DeclaredSet set, Bundle bundle) {
+    return DesiredObject.of(
+            DesiredObject.head("networking.k8s.io/v1", "NetworkPolicy", set.name(), set),
+            () -> spec(set),
+            purpose(set))
+        .withIsCovered(
+            policies(set, bundle).findAny().isPresent()
+                || outside(set, bundle).findAny().isPresent());
+  }
+
+  private static String purpose(DeclaredSet set) {
+    if (isForClusterOnly(set)) {
+      return "only the pods of the sharded cluster can connect to these mongods; a client that bypasses the routers can lose its writes";
+    }
+    String clients =
+        "only pods in the same namespace, and in namespaces with the label setkeeper.io/client:"
+            + " \"true\", can connect to the %s; label the namespaces of your clients";
+    return set.is(ClusterRole.ROUTER)
+        ? clients.formatted("routers")
+        : clients.formatted("mongods") + ". Prometheus needs a policy of its own";
+  }
+
+  private static String spec(DeclaredSet set) {
     StringBuilder text =
-        new StringBuilder(Names.head("networking.k8s.io/v1", "NetworkPolicy", set))
-            .append("spec:\n  podSelector:\n    matchLabels:\n")
+        new StringBuilder("spec:\n  podSelector:\n    matchLabels:\n")
             .append(Yaml.map(set.ownLabels(), 6))
             .append("\n  policyTypes:\n  - Ingress\n  ingress:\n")
             .append(firstRule(set));

@@ -1,8 +1,6 @@
-package io.setkeeper.manifests.drift;
+package io.setkeeper.manifests.text;
 
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.manifests.text.Edit;
-import io.setkeeper.manifests.text.TreeDiff;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -15,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
 
 /**
- * The fields that a document must have to agree with a Kubernetes cluster. The edit of a file, the
+ * The fields that a document must have. The edit of a file, the request to the API server, the
  * printed change and the findings of {@code check --context} are all derived from it.
  */
 public final class Patch {
@@ -30,7 +28,7 @@ public final class Patch {
   }
 
   /** Sets a field. A missing node removes it, and a mapping that has no other entry. */
-  void set(JsonPointer field, JsonNode value) {
+  public void set(JsonPointer field, JsonNode value) {
     if (!value.isMissingNode() || !result.at(field).isMissingNode()) {
       fields.add(field);
       write(result, field, value);
@@ -38,7 +36,7 @@ public final class Patch {
   }
 
   /** Sets a list, or removes it if it has no items. */
-  void set(JsonPointer field, List<? extends JsonNode> items) {
+  public void set(JsonPointer field, List<? extends JsonNode> items) {
     if (!items.isEmpty()) {
       set(field, Json.array().addAll(items));
     } else if (!result.at(field).isEmpty()) {
@@ -46,8 +44,15 @@ public final class Patch {
     }
   }
 
+  /** Gives a field its value in another document. A field that the other one lacks stays. */
+  public void copy(JsonPointer field, JsonNode from) {
+    if (!from.at(field).isMissingNode()) {
+      set(field, from.at(field));
+    }
+  }
+
   /** Copies those entries of a mapping that the document declares. An apply keeps the others. */
-  void refresh(String mapping, Predicate<String> keys, JsonNode live) {
+  public void refresh(String mapping, Predicate<String> keys, JsonNode live) {
     original.at(mapping).propertyNames().stream()
         .filter(keys)
         .map(JsonPointer.compile(mapping)::appendProperty)
@@ -64,12 +69,12 @@ public final class Patch {
     }
   }
 
-  JsonNode original() {
+  public JsonNode original() {
     return original;
   }
 
   /** The fields that it sets or removes, including those that were right already. */
-  List<JsonPointer> fields() {
+  public List<JsonPointer> fields() {
     return List.copyOf(fields);
   }
 
@@ -81,6 +86,65 @@ public final class Patch {
   /** Whether the document differs from the result. */
   public boolean changes() {
     return !Json.same(original, result);
+  }
+
+  /** The fields that get another value, or are removed. */
+  public List<JsonPointer> changedFields() {
+    return fields.stream().filter(it -> !Json.same(original.at(it), result.at(it))).toList();
+  }
+
+  /** The change as a strategic merge patch. Lists are replaced, so that they keep their order. */
+  public ObjectNode forApiServer() {
+    ObjectNode request = Json.object();
+    for (JsonPointer field : changedFields()) {
+      // Only lists of named items are merged. Elsewhere, the directive would become an item.
+      if (copyTo(request, field) instanceof ArrayNode list
+          && list.path(0).has("name")
+          && !original.at(field).isEmpty()) {
+        list.insertObject(0).put("$patch", "replace");
+      }
+    }
+    return request;
+  }
+
+  /**
+   * Copies a field to a partial document, with the names of the list items on its path.
+   *
+   * @return the copy; that of a removed field is a null node
+   */
+  public JsonNode copyTo(ObjectNode partial, JsonPointer field) {
+    return copy(result, partial, field);
+  }
+
+  private static JsonNode copy(JsonNode from, ObjectNode to, JsonPointer field) {
+    String key = field.getMatchingProperty();
+    JsonNode value = from.path(key);
+    if (field.tail().matches()) {
+      to.set(key, value.isMissingNode() ? to.nullNode() : value.deepCopy());
+      return to.get(key);
+    }
+    if (value.isArray()) {
+      JsonNode item = value.path(field.tail().getMatchingIndex());
+      return copy(item, itemLike(item, Json.list(to, key)), field.tail().tail());
+    }
+    return copy(value, Json.with(to, key), field.tail());
+  }
+
+  private static ObjectNode itemLike(JsonNode item, ArrayNode list) {
+    String name = TreeDiff.identity(item);
+    for (JsonNode present : list) {
+      if (TreeDiff.identity(present).equals(name)) {
+        return (ObjectNode) present;
+      }
+    }
+    if (item.has("name")) {
+      return list.addObject().put("name", name);
+    }
+    // PVC templates have no merge key, so each one is printed in full.
+    ObjectNode pvc = ((ObjectNode) item).deepCopy().retain("metadata", "spec");
+    Json.with(pvc, "metadata").remove("creationTimestamp");
+    list.add(pvc);
+    return pvc;
   }
 
   /** The edits of the document's text. */

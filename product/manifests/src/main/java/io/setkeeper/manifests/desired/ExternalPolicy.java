@@ -1,12 +1,10 @@
-package io.setkeeper.manifests.rule;
+package io.setkeeper.manifests.desired;
 
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.ExternalServices;
 import io.setkeeper.manifests.model.Item;
-import io.setkeeper.manifests.model.Step;
 import io.setkeeper.manifests.network.PolicyRule;
-import io.setkeeper.manifests.text.Edit;
 import io.setkeeper.manifests.text.Yaml;
 import java.util.List;
 import java.util.Optional;
@@ -40,40 +38,38 @@ public final class ExternalPolicy {
     return statefulSet + "-external";
   }
 
-  static Stream<Step> due(DeclaredSet set, Bundle bundle, boolean removesAll) {
+  static Stream<Desired> desired(DeclaredSet set, Bundle bundle, boolean removesAll) {
     String name = name(set.name());
-    Optional<Item> present = bundle.find("NetworkPolicy", name, set.item());
-    if (ExternalRoutes.of(set).pattern().isEmpty()) {
-      return present.filter(_ -> removesAll).stream()
-          .map(it ->
-              Step.of(
-                  it,
-                  new Edit.Drop(),
-                  "removed; also run kubectl delete networkpolicy " + name,
-                  "external access is disabled"));
+    if (removesAll) {
+      return Stream.of(
+          new Desired.Absence(
+              it -> it.is("NetworkPolicy") && it.name().equals(name),
+              "removed; also run kubectl delete networkpolicy " + name,
+              "external access is disabled"));
     }
-    String policy =
-        Names.head("networking.k8s.io/v1", "NetworkPolicy", name, set)
-            + """
-            spec:
-              podSelector:
-                matchLabels:
-            %s
-              policyTypes:
-              - Ingress
-              ingress:
-              # For every source. To limit them, add `from` with an ipBlock.
-              - ports:
-                - port: %d
-            """
-                .formatted(Yaml.map(set.ownLabels(), 6), set.port());
-    return obstacle(set, bundle).filter(_ -> present.isEmpty()).stream()
+    if (ExternalRoutes.of(set).pattern().isEmpty()) {
+      return Stream.empty();
+    }
+    String spec =
+        """
+        spec:
+          podSelector:
+            matchLabels:
+        %s
+          policyTypes:
+          - Ingress
+          ingress:
+          # For every source. To limit them, add `from` with an ipBlock.
+          - ports:
+            - port: %d
+        """
+            .formatted(Yaml.map(set.ownLabels(), 6), set.port());
+    return obstacle(set, bundle).stream()
         .map(other ->
-            Step.adding(
-                set.item(),
-                policy,
-                "NetworkPolicy " + name,
-                "which opens port %d for every source".formatted(set.port()),
-                "%s would block external clients".formatted(other)));
+            DesiredObject.of(
+                    DesiredObject.head("networking.k8s.io/v1", "NetworkPolicy", name, set),
+                    () -> spec,
+                    "%s would block external clients".formatted(other))
+                .withDetail("which opens port %d for every source".formatted(set.port())));
   }
 }

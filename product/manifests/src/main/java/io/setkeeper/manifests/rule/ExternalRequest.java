@@ -1,15 +1,13 @@
 package io.setkeeper.manifests.rule;
 
-import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.AuthMode;
-import io.setkeeper.core.plan.TlsMode;
 import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.state.AddressPattern;
 import io.setkeeper.core.state.ExternalAccess;
-import io.setkeeper.core.state.Protection;
 import io.setkeeper.manifests.UnusableManifest;
-import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.desired.ExternalRoutes;
+import io.setkeeper.manifests.desired.PodService;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.ExternalServices;
@@ -17,29 +15,22 @@ import io.setkeeper.manifests.model.Item;
 import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.model.NetworkSettings;
 import io.setkeeper.manifests.model.RoutableNames;
-import io.setkeeper.manifests.model.StatefulSetObject;
 import io.setkeeper.manifests.model.Step;
-import io.setkeeper.manifests.template.MongodSpec;
 import io.setkeeper.manifests.text.Edit;
 import io.setkeeper.manifests.text.Scalars;
-import io.setkeeper.manifests.text.Yaml;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import tools.jackson.core.JsonPointer;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
 
 /**
- * The rule for access from outside: the annotation, a Service for each pod, and a way through the
- * NetworkPolicy. Only {@code --external} and {@code --member-names} open a set. Without them, a pod
- * gets a Service only if another pod has one, because the routes may be in other files. Of a
- * sharded cluster, only the routers are exposed.
+ * The rule that checks {@code --external} and {@code --member-names}, and writes them into a
+ * StatefulSet's annotations. The {@link ExternalRoutes} follow from these.
  */
-public final class ExternalRoutes implements Rule.OfSet {
+final class ExternalRequest implements Rule.OfSet {
   private static final JsonPointer METADATA = JsonPointer.compile("/metadata");
   private static final int LONGEST_NAME = 63;
 
@@ -49,18 +40,15 @@ public final class ExternalRoutes implements Rule.OfSet {
     if (wish.memberNames().isPresent()) {
       return named(set, bundle, wish, wish.memberNames().get());
     }
-    boolean hasNames = of(set).memberNames().pattern().isPresent();
-    if (wish.external().isEmpty() || hasRouters(set, bundle)) {
-      return lacks(set).isPresent() && !hasNames
-          ? Stream.empty()
-          : added(set, bundle, wish.withoutExternal());
+    if (!new ExternalRoutes(set, bundle, wish).isRequested()) {
+      return Stream.empty();
     }
-    if (hasNames) {
+    if (of(set).memberNames().pattern().isPresent()) {
       throw new UnusableManifest(
           place(set, wish) + " has routable member names, which external clients use too",
           "Omit --external, or return to cluster names first (%s)".formatted(RoutableNames.DOCS));
     }
-    ExternalAccess access = wish.external().get();
+    ExternalAccess access = wish.external().orElseThrow();
     require(set, bundle, wish, access);
     if (!of(set).access().equals(wish.external())) {
       String effect =
@@ -75,7 +63,7 @@ public final class ExternalRoutes implements Rule.OfSet {
               effect
                   + "; the Services expose the pods immediately, so all running pods must already have TLS and authentication"));
     }
-    return routes(set, bundle, wish, access.removesAll());
+    return Stream.empty();
   }
 
   private static Stream<Step> named(
@@ -84,7 +72,7 @@ public final class ExternalRoutes implements Rule.OfSet {
     requireRenamable(set, wish, names);
     names.pattern().ifPresent(it -> requireRoutes(set, bundle, wish, it));
     if (of(set).memberNames().equals(names)) {
-      return routes(set, bundle, wish, names.pattern().isEmpty());
+      return Stream.empty();
     }
     return Stream.of(
         annotation(
@@ -133,52 +121,12 @@ public final class ExternalRoutes implements Rule.OfSet {
             present.address(ordinal).equals(names.pattern().flatMap(it -> it.address(ordinal))));
   }
 
-  private static String option(NetworkSettings wish) {
-    return wish.memberNames().isPresent() ? "--member-names" : "--external";
-  }
-
   private static String place(DeclaredSet set, NetworkSettings wish) {
-    return "%s: %s in %s".formatted(option(wish), set.item(), set.item().file());
+    return "%s: %s in %s".formatted(wish.externalOption(), set.item(), set.item().file());
   }
 
-  private static Stream<Step> routes(
-      DeclaredSet set, Bundle bundle, NetworkSettings wish, boolean removesAll) {
-    return Stream.of(
-            changed(set, bundle, wish, removesAll),
-            added(set, bundle, wish),
-            ExternalPolicy.due(set, bundle, removesAll))
-        .flatMap(it -> it);
-  }
-
-  /** Whether the files have routers that take the set's place for clients. */
-  private static boolean hasRouters(DeclaredSet set, Bundle bundle) {
-    return set.cluster().isPresent()
-        && !set.is(ClusterRole.ROUTER)
-        && bundle.clusterOf(set).anyMatch(it -> it.is(ClusterRole.ROUTER));
-  }
-
-  /** The annotation and the pods of a set. */
-  public static ExternalServices of(DeclaredSet set) {
-    return new ExternalServices(new StatefulSetObject(set.item().tree()));
-  }
-
-  /** The Services that lead to a single pod of the set. */
-  public static List<Item> services(DeclaredSet set, Bundle bundle) {
-    return RelatedObjects.of("Service", set, bundle)
-        .filter(it -> of(set).ordinalOf(it.tree()).isPresent())
-        .toList();
-  }
-
-  /** What the files do not show of TLS and enforced authentication; empty if they show both. */
-  public static Optional<Diagnostic> lacks(DeclaredSet set) {
-    return lacks(set.member());
-  }
-
-  /** The same for the options of a mongod. */
-  public static Optional<Diagnostic> lacks(MongodSpec mongod) {
-    boolean tls = mongod.tlsMode() != TlsMode.DISABLED;
-    boolean auth = mongod.authMode() == AuthMode.REQUIRED;
-    return new Protection(auth, tls, Set.of()).lack();
+  private static ExternalServices of(DeclaredSet set) {
+    return ExternalRoutes.of(set);
   }
 
   private static void require(
@@ -194,7 +142,7 @@ public final class ExternalRoutes implements Rule.OfSet {
       return;
     }
     String place = place(set, wish);
-    lacks(set)
+    ExternalRoutes.lacks(set)
         .ifPresent(lack -> {
           throw new UnusableManifest(
               "%s %s, so it must not be reachable from outside".formatted(place, lack.cause()),
@@ -206,9 +154,9 @@ public final class ExternalRoutes implements Rule.OfSet {
   }
 
   private static void requireOneSet(Bundle bundle, NetworkSettings wish) {
-    if (bundle.setsAndRouters().filter(it -> !hasRouters(it, bundle)).count() > 1) {
+    if (bundle.setsAndRouters().filter(it -> !ExternalRoutes.hasRouters(it, bundle)).count() > 1) {
       throw new UnusableManifest(
-          option(wish) + " is for one replica set, and the files have several",
+          wish.externalOption() + " is for one replica set, and the files have several",
           "Name only the files of that set, or of one StatefulSet of routers");
     }
   }
@@ -229,7 +177,7 @@ public final class ExternalRoutes implements Rule.OfSet {
             "Write the annotation and the Services yourself (docs/deploy/external-access.md)");
       }
     }
-    for (Item service : services(set, bundle)) {
+    for (Item service : ExternalRoutes.services(set, bundle)) {
       if (wish.externalType().filter(it -> it != PodService.typeOf(service.tree())).isPresent()) {
         throw new UnusableManifest(
             "--external-service: %s in %s has the type %s"
@@ -255,69 +203,5 @@ public final class ExternalRoutes implements Rule.OfSet {
       edits.add(new Edit.Put(METADATA, "annotations:\n  " + entry, Optional.empty()));
     }
     return new Step(set.item(), edits, entry, why);
-  }
-
-  /** The steps for the Services that have the names that this rule gives. */
-  private static Stream<Step> changed(
-      DeclaredSet set, Bundle bundle, NetworkSettings wish, boolean removesAll) {
-    return services(set, bundle).stream()
-        .flatMap(service -> {
-          int ordinal = of(set).ordinalOf(service.tree()).orElseThrow();
-          if (!service.name().equals(of(set).name(ordinal))) {
-            return Stream.empty();
-          }
-          if (removesAll) {
-            return Stream.of(
-                Step.of(
-                    service,
-                    new Edit.Drop(),
-                    "removed; also run kubectl delete service " + service.name(),
-                    "it exposes its pod, with or without horizons"));
-          }
-          return wanted(set, ordinal).stream()
-              .map(it ->
-                  new Step(
-                      service,
-                      it.corrections(service.tree()),
-                      "now for " + it.address(),
-                      option(wish) + " gives its pod this address"))
-              .filter(step -> !step.edits().isEmpty());
-        });
-  }
-
-  private static Stream<Step> added(DeclaredSet set, Bundle bundle, NetworkSettings wish) {
-    if (of(set).pattern().isEmpty()) {
-      return Stream.empty();
-    }
-    List<JsonNode> present = services(set, bundle).stream().map(Item::tree).toList();
-    return of(set).missing(present).stream()
-        .filter(_ ->
-            wish.external().isPresent() || wish.memberNames().isPresent() || !present.isEmpty())
-        .filter(ordinal -> bundle.find("Service", of(set).name(ordinal), set.item()).isEmpty())
-        .flatMap(ordinal -> wanted(set, ordinal).stream())
-        .map(it -> {
-          ObjectNode service =
-              present.isEmpty()
-                  ? it.of(
-                      wish.externalType()
-                          .orElseGet(() -> ExternalServices.Type.of(it.pattern(), it.address())))
-                  : it.like(present.getLast());
-          return Step.adding(
-              set.item(),
-              Yaml.block(service) + "\n",
-              "Service %s of type %s".formatted(Json.name(service), PodService.typeOf(service)),
-              "for " + it.address(),
-              "a driver connects to each %s; this address must route to this Service"
-                  .formatted(set.is(ClusterRole.ROUTER) ? "router" : "member"));
-        });
-  }
-
-  private static Optional<PodService> wanted(DeclaredSet set, int ordinal) {
-    return of(set)
-        .pattern()
-        .flatMap(pattern ->
-            pattern
-                .address(ordinal)
-                .map(address -> new PodService(set, pattern, ordinal, address)));
   }
 }

@@ -1,4 +1,4 @@
-package io.setkeeper.manifests.rule;
+package io.setkeeper.manifests.desired;
 
 import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.core.state.AddressPattern;
@@ -8,10 +8,8 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.ExternalServices;
-import io.setkeeper.manifests.text.Edit;
-import io.setkeeper.manifests.text.Scalars;
+import io.setkeeper.manifests.text.Patch;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.core.JsonPointer;
@@ -23,12 +21,13 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param address the pod's address by the pattern
  */
-record PodService(DeclaredSet set, AddressPattern pattern, int ordinal, HostPort address) {
+public record PodService(DeclaredSet set, AddressPattern pattern, int ordinal, HostPort address) {
   /** The annotations from which ExternalDNS makes a DNS record: before 0.22, and since. */
   private static final List<String> HOSTNAMES =
       List.of("external-dns.alpha.kubernetes.io/hostname", "external-dns.kubernetes.io/hostname");
 
   private static final JsonPointer ANNOTATIONS = JsonPointer.compile("/metadata/annotations");
+  private static final JsonPointer TARGET_PORT = JsonPointer.compile("/spec/ports/0/targetPort");
 
   /** The fields that decide who can reach a Service. */
   private static final List<String> SHARED =
@@ -40,7 +39,7 @@ record PodService(DeclaredSet set, AddressPattern pattern, int ordinal, HostPort
           "ipFamilyPolicy",
           "ipFamilies");
 
-  static ExternalServices.Type typeOf(JsonNode service) {
+  public static ExternalServices.Type typeOf(JsonNode service) {
     return Stream.of(ExternalServices.Type.values())
         .filter(it -> it.name().equals(Json.text(service, "spec", "type")))
         .findFirst()
@@ -57,7 +56,7 @@ record PodService(DeclaredSet set, AddressPattern pattern, int ordinal, HostPort
           key -> Json.with(service, "metadata", "annotations").put(key, address.host()));
     }
     ObjectNode spec =
-        service.putObject("spec").put("type", type.name()).put(HeadlessService.FIELD, true);
+        service.putObject("spec").put("type", type.name()).put("publishNotReadyAddresses", true);
     ObjectNode port =
         spec.putArray("ports")
             .addObject()
@@ -103,28 +102,26 @@ record PodService(DeclaredSet set, AddressPattern pattern, int ordinal, HostPort
     return service;
   }
 
-  /** The edits that give an existing Service the host and the port of the address. */
-  List<Edit> corrections(JsonNode service) {
-    ObjectNode wanted = of(typeOf(service));
-    JsonNode annotations = service.at(ANNOTATIONS);
-    if (annotations.has(HOSTNAMES.getFirst()) && !annotations.has(HOSTNAMES.getLast())) {
-      String host = Scalars.text(Json.text(annotations, HOSTNAMES.getFirst()));
-      return List.of(
-          new Edit.Put(ANNOTATIONS, HOSTNAMES.getLast() + ": " + host, Optional.empty()));
+  /** The host and the port of the address, which an option has asked for. */
+  OwnedFields ownedAddress(String option) {
+    return new OwnedFields(
+        "now for " + address, option + " gives its pod this address", PodService::copyAddress);
+  }
+
+  private static void copyAddress(Patch patch, JsonNode desired) {
+    JsonNode service = patch.original();
+    JsonPointer former = ANNOTATIONS.appendProperty(HOSTNAMES.getFirst());
+    JsonPointer current = ANNOTATIONS.appendProperty(HOSTNAMES.getLast());
+    if (service.at(current).isMissingNode()) {
+      patch.set(current, service.at(former));
     }
-    return Stream.of(
-            ANNOTATIONS.appendProperty(HOSTNAMES.getFirst()),
-            ANNOTATIONS.appendProperty(HOSTNAMES.getLast()),
-            JsonPointer.compile("/spec/ports/0")
-                .appendProperty(
-                    typeOf(service) == ExternalServices.Type.LoadBalancer ? "port" : "nodePort"))
-        .filter(_ ->
-            Json.same(
-                service.at("/spec/ports/0/targetPort"), wanted.at("/spec/ports/0/targetPort")))
-        .filter(at -> service.at(at).isValueNode() && wanted.at(at).isValueNode())
-        .filter(at -> !Json.same(service.at(at), wanted.at(at)))
-        .<Edit>map(at -> new Edit.Replace(at, wanted.at(at)))
-        .toList();
+    if (!Json.same(service.at(TARGET_PORT), desired.at(TARGET_PORT))) {
+      return;
+    }
+    String port = typeOf(service) == ExternalServices.Type.LoadBalancer ? "port" : "nodePort";
+    Stream.of(former, current, TARGET_PORT.head().appendProperty(port))
+        .filter(it -> patch.result().at(it).isValueNode())
+        .forEach(it -> patch.copy(it, desired));
   }
 
   private ExternalServices all() {
