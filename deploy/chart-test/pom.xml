@@ -13,7 +13,7 @@
   <name>Setkeeper: chart</name>
   <description>Tests of the Helm chart in deploy/chart, rendered by Helm's own library.</description>
 
-  <!-- A separate module without dependencies on Setkeeper's: helm-java and its JNA stay off their class paths. -->
+  <!-- A separate module, so that helm-java and its JNA stay off the class paths of the others. -->
   <dependencies>
     <dependency>
       <groupId>com.marcnuri.helm-java</groupId>
@@ -37,6 +37,11 @@
     <dependency>
       <groupId>tools.jackson.dataformat</groupId>
       <artifactId>jackson-dataformat-yaml</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.setkeeper</groupId>
+      <artifactId>setkeeper-manifests</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

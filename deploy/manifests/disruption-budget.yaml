@@ -1,4 +1,6 @@
-# A drain evicts one member at a time, so that the others keep a majority.
+# Generated from statefulset.yaml. To change it, add a patch to your own kustomization.yaml.
+
+# A drain must not stop a majority.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
@@ -7,5 +9,5 @@ spec:
   maxUnavailable: 1
   selector:
     matchLabels:
-      role: mongo
       environment: test
+      role: mongo

@@ -1,8 +1,10 @@
-# Limits the connections to the pods. Allowed are the pods of this namespace (members, sidecars, clients), and those of
-# namespaces with the label:
+# Generated from statefulset.yaml. To change it, add a patch to your own kustomization.yaml.
+# To admit the clients of another namespace:
 #   kubectl label namespace shop setkeeper.io/client=true --field-manager=flux-client-side-apply
-# The kubelet's probes and hooks always pass. The sidecar's port is closed to pods: the overlay `monitoring` opens it to Prometheus.
-# docs/deploy/networking.md says how to allow further ports.
+# The overlay `monitoring` opens the sidecar's port. docs/deploy/networking.md says how to allow further ports.
+
+# Only pods in the same namespace, and in namespaces with the label setkeeper.io/client: "true", can connect to the mongods.
+# Label the namespaces of your clients. Prometheus needs a policy of its own.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -10,8 +12,8 @@ metadata:
 spec:
   podSelector:
     matchLabels:
-      role: mongo
       environment: test
+      role: mongo
   policyTypes:
   - Ingress
   ingress:

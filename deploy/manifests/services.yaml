@@ -1,4 +1,6 @@
-# The governing Service. It gives each member its stable name: mongo-0.mongo.NAMESPACE.svc.cluster.local and so on.
+# Generated from statefulset.yaml. To change it, add a patch to your own kustomization.yaml.
+# The governing Service gives each member its stable name, such as mongo-0.mongo.NAMESPACE.svc.cluster.local.
+
 apiVersion: v1
 kind: Service
 metadata:
@@ -7,7 +9,6 @@ metadata:
     name: mongo
 spec:
   clusterIP: None
-  # A mongod must resolve its own name and the others' before its pod is ready, because readiness depends on it.
   publishNotReadyAddresses: true
   ports:
   - name: mongodb
@@ -16,8 +17,8 @@ spec:
     role: mongo
     environment: test
 ---
-# The Service for clients that can't follow a replica set. It selects the primary by the label that the sidecar sets. A
-# driver with the members' connection string follows the set by itself, and faster.
+# For clients that can't follow a replica set by themselves.
+# It selects by the label setkeeper.io/role, which the sidecar sets.
 apiVersion: v1
 kind: Service
 metadata:
@@ -27,6 +28,6 @@ spec:
   - name: mongodb
     port: 27017
   selector:
-    role: mongo
-    environment: test
     setkeeper.io/role: primary
+    environment: test
+    role: mongo

@@ -1,5 +1,7 @@
-# The permissions with which the sidecar takes a VolumeSnapshot for a backup, and starts a pod that saves it. Without the admission
-# policy (docs/security/rbac.md#admission-policy), whoever may create pods can read every Secret of the namespace.
+# Generated from statefulset.yaml. To change it, add a patch to your own kustomization.yaml.
+# The permissions with which the sidecar takes a VolumeSnapshot for a backup, and starts a pod that saves it.
+# The admission policy restricts them: docs/security/rbac.md#admission-policy.
+
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
@@ -7,6 +9,7 @@ metadata:
   labels:
     setkeeper.io/snapshot-of: mongo
 rules:
+# Whoever may create pods can read every Secret of the namespace.
 # Kubernetes can't restrict `create` by name.
 - apiGroups: [snapshot.storage.k8s.io]
   resources: [volumesnapshots]

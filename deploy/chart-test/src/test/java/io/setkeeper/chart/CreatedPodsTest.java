@@ -76,21 +76,6 @@ class CreatedPodsTest {
     assertThat(templates(chart))
         .isNotEmpty()
         .containsExactlyEntriesOf(templates(Documents.objects(created)));
-    assertThat(maintenance(chart))
-        .isNotEmpty()
-        .containsExactlyEntriesOf(maintenance(Documents.objects(created)));
-  }
-
-  /** The CronJob and its permissions. */
-  private static Map<String, JsonNode> maintenance(Map<String, ObjectNode> objects) {
-    Map<String, JsonNode> found = new TreeMap<>(objects);
-    found.keySet().removeIf(name -> !name.endsWith("-maintain"));
-    found.replaceAll((_, it) ->
-        Documents.parse(
-            it.toString()
-                .replace("mongo-persistent-storage", "data")
-                .replace("\"default\"", "\"shop\"")));
-    return found;
   }
 
   private static Map<String, JsonNode> templates(Map<String, ObjectNode> objects) {

@@ -81,6 +81,15 @@ class ObservedSetTest {
   }
 
   @Test
+  void aPodThatItsControllerHasDeletedMeanwhileIsNoFailure() {
+    try (ProcedureFixture fixture = new ProcedureFixture()) {
+      fixture.patches().deletePod(with(pod(0, "a", true)), "db-0");
+
+      assertThat(fixture.requests("DELETE")).hasSize(1);
+    }
+  }
+
+  @Test
   void anOperationDoesNotWaitForASetThatIsStoppedOrPaused() {
     StepReason why = RollOutReason.SET_NOT_HEALTHY.with("No primary");
     try (ProcedureFixture own = new ProcedureFixture()) {

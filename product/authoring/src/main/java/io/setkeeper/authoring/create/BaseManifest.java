@@ -2,10 +2,14 @@ package io.setkeeper.authoring.create;
 
 import io.setkeeper.core.backup.SeedReport;
 import io.setkeeper.core.keys.Annotations;
+import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.core.plan.AuthMode;
 import io.setkeeper.core.plan.TlsUse;
+import io.setkeeper.core.state.HostPort;
 import io.setkeeper.engine.certificate.CertificateSource;
 import io.setkeeper.manifests.desired.RestoreTestCronJob;
+import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.pod.BackupContainer;
 import io.setkeeper.manifests.pod.BackupMemory;
 import io.setkeeper.manifests.pod.KeyDelivery;
@@ -22,22 +26,14 @@ import io.setkeeper.manifests.text.ObjectText;
 import io.setkeeper.manifests.text.ParsedFile;
 import io.setkeeper.manifests.text.Scalars;
 import io.setkeeper.manifests.text.Yaml;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.core.JsonPointer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
 
 /**
@@ -46,172 +42,151 @@ import tools.jackson.databind.node.StringNode;
  */
 record BaseManifest(NewSet set) {
   private static final JsonPointer MEMORY_LIMIT = JsonPointer.compile("/limits/memory");
-  private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{(\\w+)}");
-  private static final JsonPointer ANNOTATIONS = JsonPointer.compile("/metadata/annotations");
-
-  /** The comments for generated list items, by the pattern with which the item begins. */
-  private static final Map<String, String> COMMENTS =
-      Map.of(
-          "\"--keyFile\"",
-              "Members authenticate to each other with the key file, and clients must authenticate too.",
-          "\"--tlsMode\"", "Every client needs TLS, but no certificate of its own.",
-          "name: tls\n +projected:", "The files of the second Secret hide those of the first.",
-          "name: keeper-key\n +secret:",
-              "292 is the mode 0444: mongod and the sidecar are different users.");
-
-  private String securityContext() {
-    return forPlatform(
-        """
-        # Required by the Pod Security Standard "restricted".
-        securityContext:
-          runAsUser: %d
-          runAsNonRoot: true
-          allowPrivilegeEscalation: false
-          capabilities:
-            drop: [ALL]
-          seccompProfile:
-            type: RuntimeDefault
-        """
-            .formatted(uid()));
-  }
-
-  /** Removes the lines with a user or group ID if the platform assigns them. */
-  private String forPlatform(String yaml) {
-    return set.members().platform().isOpenShift()
-        ? yaml.replaceAll("(?m)^ +(runAsUser|fsGroup): .*\\R", "")
-        : yaml;
-  }
-
-  /** Removes what the source of a joining set rules out. */
-  private String forSource(String yaml) {
-    String text =
-        set.declaresUser() ? yaml : yaml.replaceFirst(" +#.*\\R +setkeeper.io/users: .*\\R", "");
-    if (set.authMode() == AuthMode.OFF) {
-      text = text.replaceFirst(" +initContainers:\\R.*\\R.*\\R", "");
-    }
-    return text;
-  }
-
-  /** Adds the annotations of a joining set. Its source's tags may look like placeholders. */
-  private String annotated(String text) {
-    String annotations = set.join().map(it -> Yaml.map(it.allAnnotations(), 4) + "\n").orElse("");
-    return text.replace("  annotations:\n", "  annotations:\n" + annotations);
-  }
 
   /** The Service and the StatefulSet, for the rules. */
   String text() {
-    Map<String, String> values = new HashMap<>();
-    values.put("name", set.name());
-    values.put("setName", set.join().map(JoinSettings::setName).orElse(set.name()));
-    values.put("namespace", set.namespace());
-    values.put("domain", set.domain());
-    values.put("labels", "app.kubernetes.io/name=mongodb,app.kubernetes.io/instance=" + set.name());
-    values.put("image", set.members().image());
-    values.put("sidecar", set.options().image());
-    values.put("storage", set.members().storage().text());
-
-    values.put("userSecret", set.userSecret());
-
-    values.replaceAll((_, value) -> Scalars.text(value));
-    values.put("replicas", Integer.toString(set.members().replicas()));
-    values.put("uid", Integer.toString(uid()));
-    String text =
-        PLACEHOLDER
-            .matcher(forPlatform(forSource(template("base.yaml"))))
-            .replaceAll(found ->
-                Matcher.quoteReplacement(Objects.requireNonNull(values.get(found.group(1)))));
-    return edited(readable(edited(annotated(text), this::security).text()), this::additions).text();
+    ObjectNode statefulSet = statefulSet();
+    List<JsonNode> inOneLine = new ArrayList<>(statefulSet.findValues("accessModes"));
+    inOneLine.addAll(statefulSet.findValues("drop"));
+    PodTemplate.of(statefulSet)
+        .initContainers()
+        .forEach(it -> inOneLine.add(it.tree().path("command")));
+    return """
+    ---
+    # Gives each member its stable DNS name.
+    %s
+    ---
+    # The members. Each pod runs a mongod, and the sidecar that keeps it in the replica set.
+    %s
+    """
+        .formatted(Yaml.block(service()), Yaml.readable(statefulSet, inOneLine));
   }
 
-  private List<Edit.Within> security(PodTemplate pod) {
-    PodEditor editor = PodEditor.ofCopy(pod);
-    if (set.authMode() != AuthMode.OFF) {
-      // The file only has the name of the init container, to hold its place and its comment.
-      editor.initContainers().set(List.of());
-      new PodAuthentication(set.authSecret(), KeyDelivery.COPY).applyTo(editor, set.authMode());
-    }
-    if (!set.hasTls()) {
-      return editor.edits();
-    }
-    TlsSecret secret = new TlsSecret(set.names().secret(), TlsSecret.CERTIFICATE, TlsSecret.CA);
-    new PodTls(
-            TlsUse.of(set.tlsMode()),
-            Optional.of(secret),
-            set.join().map(JoinSettings::anyClient).orElse(true))
-        .applyTo(editor);
-    if (set.certificates() instanceof CertificateSource.Issuer) {
-      PodTls.mountActiveSecret(editor);
-    }
-    return editor.edits();
+  private ObjectNode labels() {
+    return Json.object()
+        .put(WellKnownKeys.APP_NAME, "mongodb")
+        .put(WellKnownKeys.APP_INSTANCE, set.name());
   }
 
-  /** Adds the comments, unquotes the paths, and puts the init container's command on one line. */
-  private String readable(String generated) {
-    String text = generated.replaceAll("\"(/etc/[\\w/.-]+)\"", "$1");
-    for (Map.Entry<String, String> it : COMMENTS.entrySet()) {
-      String comment =
-          it.getKey().startsWith("\"--")
-              ? set.purpose().map(JoinPurpose::optionComment).orElse(it.getValue())
-              : it.getValue();
-      text = text.replaceFirst("( +)- " + it.getKey(), "$1# " + comment + "\n$0");
-    }
-    return Pattern.compile("command:\n +- (install(\n +- .*)+)")
-        .matcher(text)
-        .replaceFirst(it -> "command: [%s]".formatted(it.group(1).replaceAll("\n +- ", ", ")));
+  private ObjectNode service() {
+    ObjectNode service = Meta.create("v1", "Service", set.namespace(), set.name());
+    ObjectNode spec = service.putObject("spec");
+    spec.putArray("ports").add(PodEditor.named("mongodb").put("port", HostPort.DEFAULT_PORT));
+    spec.set("selector", labels());
+    return service;
   }
 
-  /** The volumes are new, so any user can own them. */
-  private int uid() {
-    return ImageUser.of(set.members().image()).id().or(ImageUser.OFFICIAL::id).orElseThrow();
-  }
-
-  private List<Edit.Within> additions(PodTemplate pod) {
-    List<Edit.Within> edits = new ArrayList<>();
-    for (Container container :
-        Stream.concat(pod.initContainers().stream(), Stream.of(pod.containers().getFirst()))
-            .toList()) {
-      edits.add(PodEditor.addFields(container, securityContext()));
+  private ObjectNode statefulSet() {
+    ObjectNode statefulSet = Meta.create("apps/v1", "StatefulSet", set.namespace(), set.name());
+    ObjectNode annotations = Json.with(statefulSet, "metadata", "annotations");
+    set.join().ifPresent(it -> it.allAnnotations().forEach(annotations::put));
+    if (set.declaresUser()) {
+      annotations.put(Annotations.USERS, set.userSecret());
     }
-    if (!set.members().platform().env().isEmpty()) {
-      String variables =
-          set.members().platform().env().entrySet().stream()
-              .map(it ->
-                  "\n- name: %s\n  value: %s"
-                      .formatted(Scalars.text(it.getKey()), Scalars.text(it.getValue())))
-              .collect(Collectors.joining());
-      edits.add(PodEditor.addFields(pod.containers().getFirst(), "env:" + variables));
-    }
-    if (!set.pullSecrets().isEmpty()) {
-      String names =
-          set.pullSecrets().stream()
-              .map(name -> "\n- name: " + Scalars.text(name))
-              .collect(Collectors.joining());
-      edits.add(PodEditor.addFields(pod, "imagePullSecrets:" + names));
-    }
-    set.options()
-        .storageClass()
-        .ifPresent(name ->
-            edits.add(
-                annotation(
-                    Annotations.STORAGE_CLASS,
-                    name,
-                    "The cluster has this StorageClass, so setkeeper check does not look for"
-                        + " it in these files.")));
+    set.options().storageClass().ifPresent(it -> annotations.put(Annotations.STORAGE_CLASS, it));
     // Also without backups, because modernize may add them later.
-    edits.add(
-        annotation(
-            Annotations.SANDBOX_BACKUPS,
-            "false",
-            "setkeeper up disables backups, so that a local sandbox never writes to their"
-                + " repository."));
-    return edits;
+    annotations.put(Annotations.SANDBOX_BACKUPS, "false");
+
+    ObjectNode spec =
+        statefulSet
+            .putObject("spec")
+            .put("serviceName", set.name())
+            .put("replicas", set.members().replicas());
+    pod(PodEditor.of(statefulSet));
+    ObjectNode pvc = spec.putArray("volumeClaimTemplates").addObject();
+    pvc.set("metadata", PodEditor.named("data"));
+    Json.with(pvc, "spec").putArray("accessModes").add("ReadWriteOnce");
+    Json.with(pvc, "spec", "resources", "requests").put("storage", set.members().storage().text());
+    return statefulSet;
   }
 
-  private static Edit.Within annotation(String key, String value, String comment) {
-    return new Edit.Put(
-        ANNOTATIONS,
-        "# %s\n%s: %s\n".formatted(comment, key, Scalars.text(value)),
-        Optional.empty());
+  private void pod(PodEditor pod) {
+    pod.labels().setAll(labels());
+    pod.spec()
+        .set("securityContext", withId("fsGroup").put("fsGroupChangePolicy", "OnRootMismatch"));
+    set.pullSecrets()
+        .forEach(it -> Json.list(pod.spec(), "imagePullSecrets").add(PodEditor.named(it)));
+    // In the file, the init containers come first.
+    pod.initContainers().set(List.of());
+    pod.containers().add(mongod()).add(sidecar());
+    if (set.authMode() != AuthMode.OFF) {
+      new PodAuthentication(set.authSecret(), KeyDelivery.COPY).applyTo(pod, set.authMode());
+    }
+    if (set.hasTls()) {
+      addTls(pod);
+    }
+    PodEditor.NamedList initContainers = pod.initContainers();
+    initContainers
+        .set(initContainers.items().stream().map(BaseManifest::ordered).toList())
+        .omitIfEmpty();
+  }
+
+  /** The same container with its fields in the usual order. */
+  private static ObjectNode ordered(ObjectNode container) {
+    ObjectNode result = Json.object();
+    Stream.of("name", "image", "command", "securityContext")
+        .forEach(field -> result.set(field, container.get(field)));
+    return result.setAll(container);
+  }
+
+  private void addTls(PodEditor pod) {
+    TlsSecret secret = new TlsSecret(set.names().secret(), TlsSecret.CERTIFICATE, TlsSecret.CA);
+    boolean anyClient = set.join().map(JoinSettings::anyClient).orElse(true);
+    new PodTls(TlsUse.of(set.tlsMode()), Optional.of(secret), anyClient).applyTo(pod);
+    if (set.certificates() instanceof CertificateSource.Issuer) {
+      PodTls.mountActiveSecret(pod);
+    }
+  }
+
+  private ObjectNode mongod() {
+    ObjectNode mongod = PodEditor.named("mongo").put("image", set.members().image());
+    mongod
+        .putArray("command")
+        .add("mongod")
+        .add("--replSet")
+        .add(set.join().map(JoinSettings::setName).orElse(set.name()))
+        .add("--setParameter=enableLocalhostAuthBypass=false");
+    mongod
+        .putArray("ports")
+        .add(PodEditor.named("mongodb").put("containerPort", HostPort.DEFAULT_PORT));
+    mongod.set("securityContext", restricted());
+    set.members()
+        .platform()
+        .env()
+        .forEach((name, value) -> PodEditor.env(mongod).add(PodEditor.variable(name, value)));
+    PodEditor.mounts(mongod).add(PodEditor.mount("data", "/data/db"));
+    return mongod;
+  }
+
+  private ObjectNode sidecar() {
+    ObjectNode sidecar = PodEditor.named("setkeeper").put("image", set.options().image());
+    String labels =
+        "%s=mongodb,%s=%s"
+            .formatted(WellKnownKeys.APP_NAME, WellKnownKeys.APP_INSTANCE, set.name());
+    PodEditor.env(sidecar)
+        .add(PodEditor.variable("MONGO_SIDECAR_POD_LABELS", labels))
+        .add(PodEditor.variable("KUBERNETES_MONGO_SERVICE_NAME", set.name()))
+        .add(PodEditor.variable("KUBERNETES_CLUSTER_DOMAIN", set.domain()));
+    return sidecar;
+  }
+
+  /** What the Pod Security Standard "restricted" requires of a container. */
+  private ObjectNode restricted() {
+    ObjectNode context =
+        withId("runAsUser").put("runAsNonRoot", true).put("allowPrivilegeEscalation", false);
+    context.putObject("capabilities").putArray("drop").add("ALL");
+    context.putObject("seccompProfile").put("type", "RuntimeDefault");
+    return context;
+  }
+
+  /** A security context with mongod's user or group, unless the platform assigns them. */
+  private ObjectNode withId(String field) {
+    if (set.members().platform().isOpenShift()) {
+      return Json.object();
+    }
+    // The volumes are new, so any user can own them.
+    int id = ImageUser.of(set.members().image()).id().or(ImageUser.OFFICIAL::id).orElseThrow();
+    return Json.object().put(field, id);
   }
 
   /** Gives each container requests and a limit, also those that the rules have added. */
@@ -301,13 +276,5 @@ record BaseManifest(NewSet set) {
     ObjectText object = file.objects().getLast();
     PodTemplate pod = PodTemplate.of(object.tree());
     return file.replace(object, file.edit(object, edits.apply(pod)));
-  }
-
-  static String template(String file) {
-    try (InputStream in = Objects.requireNonNull(BaseManifest.class.getResourceAsStream(file))) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

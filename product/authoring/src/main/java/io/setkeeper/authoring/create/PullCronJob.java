@@ -9,8 +9,13 @@ import io.setkeeper.manifests.text.Yaml;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.repository.isolated.PullProtocol;
 import io.setkeeper.status.backup.RepositoryAddress;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -31,9 +36,6 @@ public record PullCronJob(
     String size,
     Optional<String> storageClass,
     boolean isOpenShift) {
-  private static final String FIXED_IDS =
-      "(?m)^( +securityContext:\\R +fsGroup| +runAsUser): .*\\R";
-
   /** Refuses a repository that a manifest can't name. */
   public static void check(RepositoryAddress address) {
     if (!address.isReachedByResticAlone()) {
@@ -71,8 +73,7 @@ public record PullCronJob(
     if (Platform.dependsOnKernel(mongodImage)) {
       all.put(MongodSpec.TUNABLES, Platform.KERNEL_WORKAROUND);
     }
-    String template = BaseManifest.template("pull.yaml");
-    return (isOpenShift ? template.replaceAll(FIXED_IDS, "") : template)
+    return template()
         .formatted(
             name,
             Scalars.text(name),
@@ -92,7 +93,18 @@ public record PullCronJob(
             PullProtocol.ISOLATED,
             "false".equals(variables.get(PullProtocol.RESTORE_TEST))
                 ? BackupContainer.MEMORY_WITHOUT_TEST
-                : BackupContainer.MEMORY);
+                : BackupContainer.MEMORY,
+            isOpenShift ? "" : "\n          securityContext:\n            fsGroup: 999",
+            isOpenShift ? "" : "\n              runAsUser: 999");
+  }
+
+  private static String template() {
+    try (InputStream in =
+        Objects.requireNonNull(PullCronJob.class.getResourceAsStream("pull.yaml"))) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private static void require(String option, String value, boolean isValid, String allowed) {

@@ -11,6 +11,7 @@ import io.setkeeper.manifests.desired.MaintenanceCronJob;
 import io.setkeeper.manifests.desired.RestoreTestCronJob;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Bundle;
+import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.MaintenanceAnnotations;
 import io.setkeeper.manifests.model.ModernizeOptions;
 import io.setkeeper.manifests.modernize.ExplanatoryComments;
@@ -23,7 +24,6 @@ import io.setkeeper.manifests.sharding.PartFile;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.text.ObjectText;
-import io.setkeeper.manifests.text.ParsedFile;
 import io.setkeeper.manifests.text.Yaml;
 import io.setkeeper.manifests.users.UserObjects;
 import io.setkeeper.mongodb.connection.Credentials;
@@ -36,8 +36,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -133,8 +131,7 @@ public record SetFiles(List<Source> manifests, String secrets, List<Diagnostic> 
             set.sharding().isEmpty()
                 ? options
                 : options.withNetwork(options.network().withoutExternal()));
-    ExplanatoryComments comments =
-        new ExplanatoryComments(result.changes(), ExplanatoryComments.OF_SETS);
+    ExplanatoryComments comments = new ExplanatoryComments(result.changes());
     Map<String, String> texts =
         new TreeMap<>(Map.of(secretsFile.name(), SECRETS_HEAD + secretsFile.text()));
     BiConsumer<JsonNode, String> add =
@@ -145,7 +142,9 @@ public record SetFiles(List<Source> manifests, String secrets, List<Diagnostic> 
                 (before, next) -> before + DIVIDER + next);
     List<ObjectText> objects = base.withResources(result.files().getFirst().text()).objects();
     for (ObjectText object : objects) {
-      add.accept(object.tree(), comments.addTo(object));
+      add.accept(
+          object.tree(),
+          comments.ofReplicaSet(object, set.purpose().map(JoinPurpose::optionComment)));
     }
     Duration lifetime =
         MaintenanceAnnotations.policy(objects.getLast().tree()).certificateLifetime();
@@ -249,29 +248,27 @@ public record SetFiles(List<Source> manifests, String secrets, List<Diagnostic> 
      *     cluster's
      */
     static SetFiles of(NewSet set, NewSet.Sharding sharding, SetFiles model) {
-      JsonNode statefulSet =
-          bundle(set, model.manifests().stream()).sets().findFirst().orElseThrow().item().tree();
+      Bundle ofModel = bundle(set, model.manifests().stream());
+      DeclaredSet declared = ofModel.sets().findFirst().orElseThrow();
+      JsonNode statefulSet = declared.item().tree();
       ClusterParts parts =
           new ClusterParts(set.namespace(), set.name(), statefulSet, ConfigMaps.NONE);
       int members = set.members().replicas();
       ObjectNode config = parts.configServersWithUsers(members);
-      List<Source> files =
-          Stream.concat(
-                  Stream.concat(
-                      model.manifests().stream().flatMap(ClusterFiles::shared),
-                      restoreTest(PartFile.of(config).objects().getLast(), statefulSet).stream()),
-                  Stream.concat(
-                          Stream.of(config, parts.routers(config, sharding.routers())),
-                          IntStream.range(0, sharding.shards())
-                              .mapToObj(number -> parts.shard(number, members)))
-                      .map(it ->
-                          PartFile.of(
-                                  it,
-                                  set.options().kubernetes(),
-                                  set.options().network(),
-                                  set.options().spread())
-                              .source()))
-              .toList();
+      ModernizeOptions options = set.options();
+      List<Source> files = new ArrayList<>();
+      model.manifests().stream().filter(it -> it.name().equals(CERTIFICATES)).forEach(files::add);
+      maintenance(new MaintenanceCronJob(declared, ofModel, options)).ifPresent(files::add);
+      restoreTest(PartFile.of(config).objects().getLast(), statefulSet).ifPresent(files::add);
+      List<ObjectNode> statefulSets =
+          new ArrayList<>(List.of(config, parts.routers(config, sharding.routers())));
+      for (int number = 0; number < sharding.shards(); number++) {
+        statefulSets.add(parts.shard(number, members));
+      }
+      for (ObjectNode part : statefulSets) {
+        files.add(
+            PartFile.of(part, options.kubernetes(), options.network(), options.spread()).source());
+      }
       Bundle all =
           bundle(
               set,
@@ -295,24 +292,12 @@ public record SetFiles(List<Source> manifests, String secrets, List<Diagnostic> 
       return PodTemplate.of(statefulSet).member().orElseThrow().container().tree().asObject();
     }
 
-    /**
-     * What all parts share: the certificate and the CronJob. Each has its own Role for the latter.
-     */
-    private static Stream<Source> shared(Source file) {
-      if (!file.name().equals(MAINTENANCE)) {
-        return Stream.of(file).filter(it -> it.name().equals(CERTIFICATES));
-      }
-      return Stream.of(
-          new Source(
-              MAINTENANCE,
-              Stream.of(file.text().split(DIVIDER, -1))
-                  .filter(text ->
-                      !ParsedFile.of(MAINTENANCE, text)
-                          .objects()
-                          .getFirst()
-                          .kind()
-                          .startsWith("Role"))
-                  .collect(Collectors.joining(DIVIDER))));
+    /** The one CronJob that maintains all parts. Each has its own Role for it. */
+    private static Optional<Source> maintenance(MaintenanceCronJob cronJob) {
+      return DesiredObjects.objects(cronJob.desired())
+          .map(it -> ExplanatoryComments.sentences(it.why()) + it.yaml())
+          .reduce((all, next) -> all + DIVIDER + next)
+          .map(it -> new Source(MAINTENANCE, it));
     }
 
     private static Bundle bundle(NewSet set, Stream<Source> files) {

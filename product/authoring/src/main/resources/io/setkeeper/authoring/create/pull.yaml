@@ -43,9 +43,7 @@ spec:
           # A pod on a dead node would never terminate, and no further run would start.
           terminationGracePeriodSeconds: 0
           automountServiceAccountToken: false
-          enableServiceLinks: false
-          securityContext:
-            fsGroup: 999
+          enableServiceLinks: false%12$s
           initContainers:
           - %6$s
           containers:
@@ -65,8 +63,7 @@ spec:
               requests: {cpu: 50m, memory: %11$s}
               limits: {memory: 2560Mi}
             securityContext:
-              runAsNonRoot: true
-              runAsUser: 999
+              runAsNonRoot: true%13$s
               readOnlyRootFilesystem: true
               allowPrivilegeEscalation: false
               capabilities:

@@ -22,7 +22,7 @@ final class BackupCheck implements Check {
 
   @Override
   public Stream<Diagnostic> findings(DeclaredSet set, Scope scope) {
-    return Stream.concat(ofContainers(set), new RestoreTestCheck().findings(set, scope));
+    return Stream.concat(ofContainers(set), new RestoreTestJobCheck().findings(set, scope));
   }
 
   private static Stream<Diagnostic> ofContainers(DeclaredSet set) {

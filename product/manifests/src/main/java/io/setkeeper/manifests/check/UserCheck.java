@@ -7,7 +7,7 @@ import io.setkeeper.core.users.Principal;
 import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.manifests.CheckCode;
 import io.setkeeper.manifests.UnusableManifest;
-import io.setkeeper.manifests.desired.UserAccess;
+import io.setkeeper.manifests.desired.UserPermissions;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Bundle;
@@ -139,7 +139,7 @@ final class UserCheck implements Check {
               "mongod demands a certificate of each client with TLS, and connection Secrets have none",
               "Add --tlsAllowConnectionsWithoutCertificates, unless the applications have their own"));
     }
-    List<String> denied = UserAccess.notAllowed(named, boundRoles(set, scope.objects()));
+    List<String> denied = UserPermissions.notAllowed(named, boundRoles(set, scope.objects()));
     if (!denied.isEmpty()) {
       findings.add(
           lacks(

@@ -61,7 +61,7 @@ public record DesiredObjects(DeclaredSet set, Bundle bundle, ModernizeOptions op
     Permissions permissions = new Permissions(set, bundle);
     return concat(
         basic(),
-        new UserAccess(set, bundle).desired(),
+        new UserPermissions(set, bundle).desired(),
         permissions.ofActiveTls(),
         permissions.ofSnapshots(),
         new MaintenancePermissions(set, bundle).desired());

@@ -5,7 +5,7 @@ import io.setkeeper.core.sharding.ClusterRole;
 import io.setkeeper.core.users.Principal;
 import io.setkeeper.core.users.UserAnnotations;
 import io.setkeeper.manifests.UnusableManifest;
-import io.setkeeper.manifests.desired.UserAccess;
+import io.setkeeper.manifests.desired.UserPermissions;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Bundle;
@@ -30,8 +30,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The rule that declares an application's user, with a new Secret. {@link UserAccess} has the rest.
- * A user that is declared already keeps its Secret, so other roles are refused.
+ * The rule that declares an application's user, with a new Secret. {@link UserPermissions} has the
+ * rest. A user that is declared already keeps its Secret, so other roles are refused.
  *
  * @param database by default, the name of the set or sharded cluster
  * @param roles by default, those of {@link #defaultRoles}

@@ -67,18 +67,13 @@ public record PartFile(String name, String text) {
                 purpose(pod.role().orElseThrow()),
                 Yaml.block(statefulSet));
     Result result = Modernizer.applyOnly(Rule.AROUND_A_PART, new Source(name, base), options);
-    ExplanatoryComments comments =
-        new ExplanatoryComments(
-            result.changes(),
-            pod.router().isPresent()
-                ? ExplanatoryComments.OF_ROUTERS
-                : ExplanatoryComments.OF_CLUSTER_SETS);
+    ExplanatoryComments comments = new ExplanatoryComments(result.changes());
     boolean hasAccount = pod.spec().has("serviceAccountName");
     return new PartFile(
         name,
         ParsedFile.of(name, result.files().getFirst().text()).objects().stream()
             .filter(it -> !(hasAccount && it.kind().equals("ServiceAccount")))
-            .map(comments::addTo)
+            .map(pod.router().isPresent() ? comments::ofRouters : comments::ofClusterSet)
             .collect(Collectors.joining("---\n")));
   }
 

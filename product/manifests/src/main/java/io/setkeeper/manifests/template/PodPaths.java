@@ -8,7 +8,6 @@ public final class PodPaths {
   public static final JsonPointer TEMPLATE = JsonPointer.compile("/spec/template");
   public static final JsonPointer POD = TEMPLATE.append(SPEC);
   public static final JsonPointer CLAIM_TEMPLATES = SPEC.appendProperty("volumeClaimTemplates");
-  public static final String TEMPLATE_KEY = "template";
   public static final String INIT_CONTAINERS = "initContainers";
   public static final String MOUNTS = "volumeMounts";
 

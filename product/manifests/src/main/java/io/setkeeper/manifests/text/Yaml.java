@@ -1,6 +1,9 @@
 package io.setkeeper.manifests.text;
 
+import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.api.LoadSettings;
@@ -11,6 +14,8 @@ import tools.jackson.databind.JsonNode;
 public final class Yaml {
   private static final int SMALLEST_BUFFER = 1024;
   private static final int MOST_REFILLS = 8;
+  private static final Pattern PATH = Pattern.compile("/[\\w/.-]+");
+  private static final Style PLAIN = new Style(Scalars::text, List.of());
 
   private Yaml() {}
 
@@ -42,35 +47,50 @@ public final class Yaml {
 
   /** An object with its fields in lines of their own. */
   public static String block(JsonNode object) {
-    return block(object, "");
+    return PLAIN.block(object, "");
   }
 
-  private static String block(JsonNode node, String indent) {
-    Stream<String> lines =
-        node.isObject()
-            ? node.properties().stream().map(e -> indent + e.getKey() + ":" + value(e, indent))
-            : node.valueStream().map(item -> indent + "- " + item(item, indent + "  "));
-    return lines.collect(Collectors.joining("\n"));
+  /** The same for a file that people edit: paths have no quotes, and these lists take one line. */
+  public static String readable(JsonNode object, List<JsonNode> inOneLine) {
+    return new Style(it -> PATH.matcher(it).matches() ? it : Scalars.text(it), inOneLine)
+        .block(object, "");
   }
 
   /** An item of a list, without its dash. */
   public static String item(JsonNode item) {
-    return item(item, "");
+    return PLAIN.item(item, "");
   }
 
-  private static String item(JsonNode item, String indent) {
-    return item.isContainer() && !item.isEmpty() ? block(item, indent).strip() : scalar(item);
-  }
+  private record Style(UnaryOperator<String> text, List<JsonNode> inOneLine) {
+    String block(JsonNode node, String indent) {
+      Stream<String> lines =
+          node.isObject()
+              ? node.properties().stream()
+                  .map(it -> indent + it.getKey() + ":" + value(it.getValue(), indent))
+              : node.valueStream().map(item -> indent + "- " + item(item, indent + "  "));
+      return lines.collect(Collectors.joining("\n"));
+    }
 
-  private static String value(Map.Entry<String, JsonNode> entry, String indent) {
-    JsonNode value = entry.getValue();
-    return value.isContainer() && !value.isEmpty()
-        ? "\n" + block(value, value.isObject() ? indent + "  " : indent)
-        : " " + scalar(value);
-  }
+    String item(JsonNode item, String indent) {
+      return isBlock(item) ? block(item, indent).strip() : line(item);
+    }
 
-  private static String scalar(JsonNode value) {
-    return value.isString() ? Scalars.text(value.asString()) : value.toString();
+    private String value(JsonNode value, String indent) {
+      return isBlock(value)
+          ? "\n" + block(value, value.isObject() ? indent + "  " : indent)
+          : " " + line(value);
+    }
+
+    private boolean isBlock(JsonNode node) {
+      return node.isContainer() && !node.isEmpty() && !inOneLine.contains(node);
+    }
+
+    private String line(JsonNode value) {
+      if (value.isArray()) {
+        return value.valueStream().map(this::line).collect(Collectors.joining(", ", "[", "]"));
+      }
+      return value.isString() ? text.apply(value.asString()) : value.toString();
+    }
   }
 
   /** A map in braces. */

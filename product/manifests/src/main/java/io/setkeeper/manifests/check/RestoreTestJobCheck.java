@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** The check that the CronJob in the files can test a set's backups. */
-final class RestoreTestCheck implements Check {
+final class RestoreTestJobCheck implements Check {
   @Override
   public Stream<Diagnostic> findings(DeclaredSet set, Scope scope) {
     Bundle files = scope.objects();

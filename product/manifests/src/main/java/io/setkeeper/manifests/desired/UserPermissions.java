@@ -16,7 +16,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The connection Secrets of the declared users, and the sidecar's permissions for them. */
-public record UserAccess(DeclaredSet set, Bundle bundle) {
+public record UserPermissions(DeclaredSet set, Bundle bundle) {
   private static final String WHY =
       "the StatefulSet declares users or roles; the sidecar may read their Secrets, and no others";
   private static final List<String> READ = List.of("get", "list", "watch");
