@@ -59,7 +59,8 @@ class Repository(unittest.TestCase):
     def setUp(self):
         outside = Path(self.enterContext(tempfile.TemporaryDirectory()))
         self.root, self.log = outside / 'checkout', outside / 'calls'
-        self.variables = {'PATH': f'{self.root}/bin:{os.environ["PATH"]}', 'CALLS': str(self.log), 'GIT_CONFIG_NOSYSTEM': '1'}
+        self.variables = {'PATH': f'{self.root}/bin:{os.environ["PATH"]}', 'CALLS': str(self.log), 'GIT_CONFIG_NOSYSTEM': '1',
+                          'SETKEEPER_FULL': str(outside / 'copy')}
         shutil.copytree(Path(__file__).parent, self.root / '.ci')
         for program in 'bin/mvn bin/micromamba setkeeper .ci/check .ci/e2e .ci/play .ci/report .ci/tools'.split():
             self.write(program, STUB).chmod(0o755)

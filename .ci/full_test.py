@@ -12,6 +12,18 @@ from changed_test import RULE, Repository, test_file
 from selection import Checkout, Test
 
 RECORD = '.ci/last-passed.tsv'
+CLASSES = '.ci/passed-classes.tsv'
+ALL = ['PageIT', 'RestoreIT', 'SlowIT']
+MAVEN = r'''#!/bin/bash
+mkdir -p cli/target/dist tests/e2e/target/test-classes && touch cli/target/dist/built
+[[ $* == *failsafe* ]] || exit 0
+for class in PageIT RestoreIT 'SlowIT$Inner' SlowIT; do
+  [[ $* != *"!io/setkeeper/integration/${class%[$]*}"* ]] || continue
+  [ "$class" = "$BROKEN" ] && failures=1 failed=yes || failures=0
+  echo "[INFO] Tests run: 1, Failures: $failures, Errors: 0, Skipped: 0, Time elapsed: 100.2 s -- in io.setkeeper.integration.$class"
+done
+[ -n "$failed" ] || echo '[INFO] BUILD SUCCESS'
+'''
 PRINTING_STUB = '#!/bin/sh\nIFS="\t"\necho "${0##*/}\t$*"\n'
 
 
@@ -53,30 +65,35 @@ class FullTest(Repository):
         self.assertEqual((run.returncode, run.stderr.splitlines()[-1]), (1, '.ci/full: failed: standby'))
         self.assertEqual([self.recorded()[part][0] == 'abc' for part in ('standby', 'seeds-new')], [True, False])
 
-    def test_a_pass_on_a_changed_tree_is_not_recorded(self):
-        for path in RULE, 'untracked':
-            with self.subTest(path):
-                self.write(path, 'changed')
-                self.assertRegex(self.execute('.ci/full', 'standby').stderr, 'not clean.*\n.*standby has passed, but is not recorded')
-                self.assertEqual(self.recorded(), {})
-                self.commit()
-
-    def test_a_pass_is_not_recorded_if_the_tree_changes_during_the_run(self):
-        self.write('.ci/e2e', '#!/bin/sh\necho changed >docs/page.md\n')
-        self.commit()
-        self.full('standby')
-        self.assertEqual(self.recorded(), {})
-
-    def test_a_pass_is_not_recorded_if_the_build_had_changes_that_are_gone(self):
-        self.write('.ci/e2e', '#!/bin/sh\nrm untracked\n')
+    def test_it_tests_the_commit_and_says_that_it_ignores_other_changes(self):
+        self.write('.ci/e2e', '#!/bin/sh\n[ ! -e untracked ] && grep -q Text docs/page.md\n')
         self.commit()
         self.write('untracked', '')
-        self.full('standby')
-        self.assertEqual(self.recorded(), {})
+        self.write('docs/page.md', 'changed')
+        self.assertIn('uncommitted changes are not tested', self.execute('.ci/full', 'standby').stderr)
+        self.assertEqual(list(self.recorded()), ['standby'])
 
-    def test_without_git_the_parts_run_and_nothing_is_recorded(self):
+    def test_the_copy_follows_the_commits_and_keeps_only_its_build(self):
+        self.write('.ci/e2e', '#!/bin/sh\ntouch left target/built; echo changed >docs/page.md\n')
+        self.commit()
+        self.full('standby')
+        self.write('.ci/e2e', '#!/bin/sh\n[ ! -e left ] && [ -e target/built ] && grep -q Text docs/page.md\n')
+        self.commit()
+        self.full('sharding')
+        self.assertEqual((self.root / 'docs/page.md').read_text()[:4], 'Text')
+
+    def test_a_directory_with_other_files_is_not_taken_for_the_copy(self):
+        self.variables['SETKEEPER_FULL'] = str(self.root)
+        self.assert_refused(['standby'], 'an empty directory', '.ci/full')
+
+    def test_a_second_run_is_refused(self):
+        self.write('.ci/e2e', '#!/bin/sh\n.ci/full sharding 2>&1 | grep -q "another run uses"\n')
+        self.commit()
+        self.assertEqual(self.full('standby'), ['standby'])
+
+    def test_without_git_it_is_refused(self):
         shutil.rmtree(self.root / '.git')
-        self.assertEqual((self.full('standby'), self.recorded()), (['standby'], {}))
+        self.assert_refused(['standby'], 'clone the repository', '.ci/full')
 
     def test_the_stalest_parts_are_those_that_never_passed_and_then_the_oldest(self):
         self.passed_on('2020-03-01', update=None, standby='2020-01-01', sandbox='2020-02-01', oldest='2020-02-02')
@@ -96,6 +113,7 @@ class FullTest(Repository):
 
     def test_the_seeded_unit_tests_get_other_seeds_in_each_run_and_these_are_printed(self):
         self.java('web/SortTest', uses='Property.sample(9, any -> {})', works='')
+        self.commit()
         printed = [re.search(r'seeds of this run: (.*)', self.ok('.ci/full', 'seeds-properties'))[1] for _ in range(2)]
         self.assertNotEqual(*printed)
         self.assertEqual(re.findall(r'-Dtest=(\S+) .* (-Dproperty.*) initialize', self.log.read_text()), [('io/setkeeper/web/SortTest.java', it) for it in printed])
@@ -108,6 +126,52 @@ class FullTest(Repository):
         self.assertFalse(self.log.exists())
 
 
+class ContinuationTest(Repository):
+    """Runs a part with the real .ci/play, and a Maven in which the class that BROKEN names fails."""
+
+    def setUp(self):
+        super().setUp()
+        shutil.copy(Path(__file__).parent / 'play', self.root / '.ci')
+        self.write('bin/mvn', MAVEN)
+        self.write(RECORD, '')
+        self.write(CLASSES, '')
+        self.commit()
+
+    def classes(self, *options, broken=''):
+        """The exit code of a run, and the classes that it has run."""
+        run = self.execute('.ci/full', *options, 'integration-other', BROKEN=broken)
+        return run.returncode, re.findall(r'-- in io\.setkeeper\.integration\.(\w+)$', run.stdout, re.M)
+
+    def test_a_failed_part_continues_and_a_passed_one_begins_again(self):
+        first = self.ok('git', 'rev-parse', 'HEAD')[:12]
+        self.assertEqual(self.classes(broken='RestoreIT'), (1, ALL))
+        self.write(RULE, 'repaired')
+        self.commit()
+        self.assertEqual(self.classes(), (0, ['RestoreIT']))
+        self.assertRegex((self.root / RECORD).read_text(), rf'integration-other\t{first}\t\S+\t20\d\n')
+        self.assertEqual(self.classes(), (0, ALL))
+        self.assertEqual(len((self.root / CLASSES).read_text().splitlines()), len(ALL))
+
+    def test_a_class_that_has_changed_runs_again(self):
+        self.classes(broken='RestoreIT')
+        self.java('integration/SlowIT', 'long', worksToo='')
+        self.commit()
+        self.assertEqual(self.classes(), (0, ['RestoreIT', 'SlowIT']))
+
+    def test_again_repeats_all_classes(self):
+        self.classes(broken='RestoreIT')
+        self.assertEqual(self.classes('--again'), (0, ALL))
+
+    def test_a_class_with_a_failed_nested_class_has_not_passed(self):
+        self.classes(broken='SlowIT$Inner')
+        self.assertEqual(self.classes(), (0, ['SlowIT']))
+
+    def test_a_part_that_was_stopped_after_its_last_class_passes(self):
+        self.classes()
+        self.write(RECORD, '')
+        self.assertEqual(self.classes(), (0, []))
+
+
 class PartsTest(Repository):
     """Applies the options of each part, as JUnit and Maven would, to the tests of this checkout."""
     commands = None
@@ -117,6 +181,7 @@ class PartsTest(Repository):
             super().setUp()
             for program in '.ci/play', '.ci/e2e':
                 self.write(program, PRINTING_STUB)
+            self.commit()
             self.variables['SETKEEPER_CLUSTER'] = 'cluster'
             sections = self.ok('.ci/full').split('\n=== part ')[1:]
             PartsTest.commands = [(it.split()[0], line.split('\t')) for it in sections for line in re.findall(r'(?m)^(?:play|e2e)\t.*', it)]

@@ -55,6 +55,7 @@ jobs:
         apt-get -qq update
         apt-get -qq -y --no-install-recommends install bzip2 ca-certificates curl git libatomic1 procps python3
         git config --system --add safe.directory "$GITHUB_WORKSPACE"
+        git config --system --add safe.directory "$GITHUB_WORKSPACE/.git"
     - uses: actions/checkout@v5
       with:
         # The part `update` builds an older commit.
@@ -75,6 +76,7 @@ jobs:
       env:
         COMMAND: ${{ matrix.command }}
         SETKEEPER_CLUSTER: /tmp/cluster
+        SETKEEPER_FULL: /tmp/full
       run: sh -c "$COMMAND"
     - if: ${{ !cancelled() }}
       uses: actions/upload-artifact@v6
@@ -83,4 +85,6 @@ jobs:
         path: |
           target/times.tsv
           target/reports
+          /tmp/full/target/times.tsv
+          /tmp/full/target/reports
         retention-days: 14
