@@ -4,10 +4,11 @@
 const assert = require('node:assert')
 const { test } = require('node:test')
 const { MongoClient } = require('mongodb')
+const { withFailover } = require('./failover')
 const { Orders } = require('./orders')
 
 test('no order is lost or placed twice when the primary steps down', async () => {
-  const client = new MongoClient(process.env.MONGODB_URI)
+  const client = withFailover(new MongoClient(process.env.MONGODB_URI))
   try {
     const orders = new Orders(client)
     for (let i = 0; i < 100; i++) {

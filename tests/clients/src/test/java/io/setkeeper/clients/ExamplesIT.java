@@ -53,7 +53,7 @@ class ExamplesIT {
     copy("retry-node");
     Run.of(directory, Map.of(), List.of("npm", "install", "--no-audit", "--no-fund")).succeeded();
 
-    assertThat(beside("npm", "test").succeeded().out()).contains("pass 1");
+    assertThat(beside("npm", "test").succeeded().out()).contains("pass 3");
   }
 
   @Test
