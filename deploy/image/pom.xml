@@ -14,7 +14,19 @@
   <description>Builds the container images of the sidecar, the backup process, the stand-in and the GlusterFS volumes, without a Docker daemon.</description>
 
   <properties>
-    <!-- docs/deploy/images.md describes these options. -->
+    <!-- Options of the build, as -DNAME=VALUE. See also docs/deploy/images.md.
+         image.prefix, image.tag  The registry and path, and the tag.
+         image.base               A base image from a registry, or tar://FILE.
+         image.revision           The label org.opencontainers.image.revision.
+         image.aot                "no" omits the class cache.
+         image.restic             "installed" takes the first restic on the PATH, or usr/bin/restic of a foreign directory, unverified.
+                                  If there is none, the backup image is skipped, or the build fails with image.complete=yes.
+         image.mongod             Packages this mongod with its libraries as setkeeper/mongod, for tests. Without a base image,
+                                  it behaves like the official image, except that it has no mongosh and sets no GLIBC_TUNABLES.
+         image.releases           Several such paths. Each image is tagged with its version.
+         image.platforms          Like the option "platform" of deploy/image/push.
+         image.foreign            Like its option "foreign", with absolute paths separated by colons. macOS always needs it, and gets
+                                  its tarballs in target/ARCHITECTURE. `deploy/image/foreign arm64 DIRECTORY` downloads the files. -->
     <image.prefix>setkeeper</image.prefix>
     <image.tag>${project.version}</image.tag>
     <image.base />

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,16 +17,30 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Types the commands of the pages that lead to production. No pod starts, so status only waits. */
 class CloudPagesTest {
   @ParameterizedTest
-  @CsvSource({
-    "../docs/deploy/eks.md, eks",
-    "../docs/deploy/gke.md, gke",
-    "../docs/deploy/aks.md, aks",
-    "../docs/deploy/checklist.md, eks",
-    "../README.md, gke"
-  })
-  void aPageEndsWithAPassedChecklistAndShowsItsRealOutput(
-      String name, String kind, @TempDir Path directory) throws IOException {
-    String page = Files.readString(Path.of(name));
+  @CsvSource({"Amazon EKS, eks", "Google GKE, gke", "Azure AKS, aks"})
+  void aCloudsStepsEndWithAPassedChecklist(String heading, String kind, @TempDir Path directory)
+      throws IOException {
+    follow(
+        section("cloud.md", heading) + section("create.md", "Apply the manifests"),
+        kind,
+        directory);
+  }
+
+  @Test
+  void theReadmesStepsEndWithTheOutputThatTheChecklistShows(@TempDir Path directory)
+      throws IOException {
+    follow(readme() + page("checklist.md"), "gke", directory);
+  }
+
+  @Test
+  void theWayToProductionTakesAtMostEightCommands() throws IOException {
+    assertThat(commands(readme()))
+        .hasSizeLessThanOrEqualTo(8)
+        .endsWith(commands(page("create.md")).toArray(String[]::new));
+  }
+
+  /** Types the commands of a text, which must pass the checklist and print the text's samples. */
+  private static void follow(String page, String kind, Path directory) throws IOException {
     try (FakeCloud cloud = new FakeCloud(directory).prometheus("monitoring")) {
       var _ =
           switch (kind) {
@@ -50,13 +65,19 @@ class CloudPagesTest {
     }
   }
 
-  @Test
-  void theWayToProductionTakesAtMostEightCommands() throws IOException {
-    List<String> commands = commands(Files.readString(Path.of("../docs/deploy/checklist.md")));
+  private static String readme() throws IOException {
+    return Files.readString(Path.of("../README.md"));
+  }
 
-    assertThat(commands)
-        .hasSizeLessThanOrEqualTo(8)
-        .isEqualTo(commands(Files.readString(Path.of("../README.md"))));
+  private static String page(String name) throws IOException {
+    return Files.readString(Path.of("../docs/deploy", name));
+  }
+
+  private static String section(String name, String heading) throws IOException {
+    return Stream.of(page(name).split("(?m)^## ", -1))
+        .filter(section -> section.startsWith(heading + "\n"))
+        .findFirst()
+        .orElseThrow();
   }
 
   private static List<String> commands(String page) {
