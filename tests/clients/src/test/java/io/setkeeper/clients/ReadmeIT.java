@@ -6,7 +6,6 @@ import io.setkeeper.testkit.Checkout;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Need;
 import io.setkeeper.testkit.Needs;
-import io.setkeeper.testkit.Printed;
 import io.setkeeper.testkit.Run;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,41 +21,37 @@ import org.junit.jupiter.api.io.TempDir;
 class ReadmeIT {
 
   private static final String UP = "./setkeeper up";
+  private static final String UNDO = "./setkeeper undo";
   private static final String VERIFY = "mvn verify";
 
   @Test
-  void theCommandsOfTheReadmeWork(@TempDir Path directory) throws IOException {
-    type("README.md", directory);
+  @Tag("long")
+  @Needs({Need.MONGOD, Need.RESTIC, Need.MONGOSH})
+  void theReadmesDropIsUndoneByThePrintedCommand(@TempDir Path directory) throws IOException {
+    List<String> commands = Readme.named("README.md").commands();
+    assertThat(commands).anyMatch(command -> command.startsWith(UNDO));
+
+    type(commands.stream().map(ReadmeIT::forThisRun).toList(), directory);
   }
 
   @Test
   @Tag("long")
   void theCommandsOfTheQuickstartWork(@TempDir Path directory) throws IOException {
-    type("docs/start/quickstart.md", directory);
+    type(Readme.named("docs/start/quickstart.md").commands(), directory);
   }
 
-  @Test
-  @Tag("long")
-  @Needs({Need.MONGOD, Need.RESTIC, Need.MONGOSH})
-  void theReadmesBadUpdateIsUndoneByThePrintedCommand(@TempDir Path directory) throws IOException {
-    String accident =
-        Printed.blocks(Files.readString(Readme.named("README.md").file()), "shell")
-            .findFirst()
-            .orElseThrow();
-    assertThat(Files.readString(Readme.named("README.zh-CN.md").file())).contains(accident);
-
-    type(
-        List.of(
-            "export TMPDIR=$XDG_STATE_HOME",
-            accident.replace("up --detach", "up --detach --mongod " + Cli.MONGOD)
-                + " | tee $TMPDIR/log",
-            "./$(grep -o 'setkeeper undo .*' $TMPDIR/log) --yes",
-            "mongosh \"$uri\" --quiet --eval 'db.orders.countDocuments({state: \"paid\"})' | grep -x 200"),
-        directory);
-  }
-
-  private static void type(String page, Path directory) throws IOException {
-    type(Readme.named(page).commands(), directory);
+  /** Uses the test's mongod, and the {@code undo} command that {@code backup log} has printed. */
+  private static String forThisRun(String command) {
+    if (command.startsWith(UP)) {
+      return "export TMPDIR=$XDG_STATE_HOME\n" + command + " --mongod " + Cli.MONGOD;
+    }
+    if (command.startsWith(UNDO)) {
+      return """
+      ./$(grep -o 'setkeeper undo .*' $TMPDIR/log)
+      mongosh "$uri" --quiet --eval 'db.orders.countDocuments()' | grep -x 2\
+      """;
+    }
+    return command.equals("./setkeeper backup log") ? command + " | tee $TMPDIR/log" : command;
   }
 
   private static void type(List<String> commands, Path directory) throws IOException {
