@@ -18,10 +18,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * The test that docs/reference/side-effects.md says for every operation what it does to everything
- * that a set can have, and that the code has what the page says.
+ * The test that the resource {@code side-effects.md} says for every operation what it does to
+ * everything that a set can have, and that the code has what the table says.
  */
 class SideEffectsTableTest {
+  private static final Path TABLE = Path.of("src/test/resources/io/setkeeper/cli/side-effects.md");
   private static final int FEATURES = 9;
   private static final Pattern CELL = Pattern.compile("works|(waits|warns|refuses) \\d+(, \\d+)*");
 
@@ -63,8 +64,7 @@ class SideEffectsTableTest {
   private final List<List<String>> notes;
 
   SideEffectsTableTest() throws IOException {
-    String[] parts =
-        Files.readString(Path.of("../docs/reference/side-effects.md")).split("\n## Notes\n", 2);
+    String[] parts = Files.readString(TABLE).split("\n## Notes\n", 2);
     operations = rows(parts[0]);
     notes = rows(parts[1]);
   }
@@ -109,7 +109,7 @@ class SideEffectsTableTest {
     assertThat(existing).containsAll(named).containsAll(CHANGING_NO_SET);
     assertThat(existing)
         .filteredOn(it -> !it.contains(" -") && !CHANGING_NO_SET.contains(it))
-        .as("Add a row to docs/reference/side-effects.md")
+        .as("Add a row to %s", TABLE)
         .isSubsetOf(named);
   }
 

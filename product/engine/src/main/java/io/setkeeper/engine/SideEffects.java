@@ -27,7 +27,7 @@ import tools.jackson.databind.JsonNode;
  * note also says how to avoid the loss. Pure.
  *
  * <p>The methods are named after kinds of change, which several operations share. {@link
- * Procedure#sideEffects} returns them, and docs/reference/side-effects.md has the table.
+ * Procedure#sideEffects} returns them, and {@code SideEffectsTableTest} has the table.
  */
 public final class SideEffects {
   private SideEffects() {}
