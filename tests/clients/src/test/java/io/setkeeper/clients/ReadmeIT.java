@@ -25,7 +25,6 @@ class ReadmeIT {
   private static final String VERIFY = "mvn verify";
 
   @Test
-  @Tag("long")
   @Needs({Need.MONGOD, Need.RESTIC, Need.MONGOSH})
   void theReadmesDropIsUndoneByThePrintedCommand(@TempDir Path directory) throws IOException {
     List<String> commands = Readme.named("README.md").commands();
