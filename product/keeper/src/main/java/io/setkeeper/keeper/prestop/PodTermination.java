@@ -19,7 +19,8 @@ import java.util.function.Supplier;
  * <p>A pod that was deleted has a {@code deletionTimestamp}. A pod that the kubelet ends by itself,
  * because its node shuts down or runs out of memory, may have none. But the kubelet then ends all
  * its containers together. So if both mongod's preStop hook and a SIGTERM for this sidecar arrive,
- * the pod is terminating. If only one of them arrives, a container is being restarted.
+ * the pod is terminating. If only one of them arrives, a container is being restarted. A native
+ * sidecar never gets the two together, because its SIGTERM comes only after mongod has exited.
  */
 public final class PodTermination implements ControlLoop.Listener {
   /**

@@ -31,7 +31,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The check that the nodes can pull the next images, before the first change of a command. Each
- * StatefulSet gets a pod that pulls them and exits.
+ * StatefulSet gets a pod that pulls them and exits. So only one node of each is tested.
  *
  * <p>The pod is deleted when the check has a result, or when the command ends. One that a killed
  * command has left terminates by itself, and is deleted by the next command or with the
