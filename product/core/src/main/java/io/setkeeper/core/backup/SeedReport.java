@@ -1,6 +1,5 @@
 package io.setkeeper.core.backup;
 
-import io.setkeeper.core.state.Pod;
 import java.util.Optional;
 
 /**
@@ -30,11 +29,6 @@ public record SeedReport(Phase phase, String detail) {
 
   public String line() {
     return phase.prefix + detail;
-  }
-
-  /** The report with which the pod's container has exited. */
-  public static Optional<SeedReport> of(Pod pod) {
-    return lastIn(pod.seed().message());
   }
 
   /** The last report in a log or in a termination message. */

@@ -4,11 +4,11 @@ import io.setkeeper.mongodb.settings.Variable;
 import java.util.stream.Collectors;
 
 /** The table of all settings, in Markdown. */
-public final class SettingsTable {
+final class SettingsTable {
   private SettingsTable() {}
 
   /** The header and a row for each variable, each with a line break at its end. */
-  public static String markdown() {
+  static String markdown() {
     return "| Variable | Alias | Default | Values | Description |\n|---|---|---|---|---|\n"
         + Variables.ALL.stream().map(SettingsTable::row).collect(Collectors.joining());
   }
