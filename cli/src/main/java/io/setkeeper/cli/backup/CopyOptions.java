@@ -1,16 +1,12 @@
 package io.setkeeper.cli.backup;
 
 import io.setkeeper.cli.option.SetOption;
-import io.setkeeper.operations.storage.resize.ResizeRequest;
 import io.setkeeper.rehearsal.BackupChoice;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.restore.common.RestoreRequest;
-import io.setkeeper.restore.common.RestoreTime;
 import io.setkeeper.restore.repository.Overrides;
 import io.setkeeper.server.Dist;
-import java.time.Instant;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;
@@ -106,30 +102,20 @@ final class CopyOptions {
    * @throws CommandException if an option can't be used
    */
   BackupChoice choice(SetOption set, Environment environment) {
-    RestoreOptions.check(into, account, replicas);
+    RestoredSetOptions copy = new RestoredSetOptions(image, into, account, replicas, storage);
     Overrides overrides =
-        new Overrides(
-            storageClass,
-            sidecarImage,
-            backupImage.or(() -> sidecarImage.map(FromOption::backupImageBeside)),
-            anyNode);
+        RestoredSetOptions.overrides(storageClass, sidecarImage, backupImage, anyNode);
     if (!set.runtime().isCluster()
         && (!overrides.equals(Overrides.NONE) || inCluster.isPresent())) {
       throw new CommandException(
           "The options for StorageClasses, nodes, the pods' address of the repository and Setkeeper's images are for a cluster",
           "Name one: --context CONTEXT; or omit them");
     }
+    // The copy behaves as its original does, so its TTL indexes work.
     RestoreRequest restore =
-        new RestoreRequest(
-            RestoreTime.target(to, Instant.now(), ZoneId.systemDefault()),
-            false,
-            image,
-            into,
-            account,
-            replicas,
-            storage.map(ResizeRequest::parseSize),
-            RestoreOptions.isAnyway(environment),
-            RestoreRequest.BackupMode.OFF);
+        copy.request(to, false, environment)
+            .withBackups(RestoreRequest.BackupMode.OFF)
+            .withTtl(Optional.of(true));
     return new BackupChoice(
         from,
         receivedBefore.with(from),

@@ -9,7 +9,6 @@ import io.setkeeper.cli.option.TargetOptions;
 import io.setkeeper.engine.wording.Wording;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.Kind;
-import io.setkeeper.manifests.template.BackupImageName;
 import io.setkeeper.mongodb.connection.MongodAccess;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
@@ -429,21 +428,8 @@ final class FromOption {
   }
 
   private Overrides overrides() {
-    return new Overrides(
-            storageClass,
-            sidecarImage,
-            backupImage.or(() -> sidecarImage.map(FromOption::backupImageBeside)),
-            anyNode)
+    return RestoredSetOptions.overrides(storageClass, sidecarImage, backupImage, anyNode)
         .updatingTo(() -> Dist.ofProcess().version());
-  }
-
-  static String backupImageBeside(String sidecar) {
-    return BackupImageName.beside(sidecar, Dist.ofProcess().version())
-        .orElseThrow(() ->
-            new CommandException(
-                "The backup image can't be derived from --sidecar-image " + sidecar,
-                "Specify the image that you pushed: --backup-image IMAGE"
-                    + " (docs/deploy/images.md#push-the-images)"));
   }
 
   void checkRuntime(TargetOptions runtime) {

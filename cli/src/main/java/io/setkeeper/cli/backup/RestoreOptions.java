@@ -4,15 +4,11 @@ import io.setkeeper.cli.option.KubernetesPermissions;
 import io.setkeeper.cli.option.SetOption;
 import io.setkeeper.cli.option.Streams;
 import io.setkeeper.cli.option.TargetOptions;
-import io.setkeeper.operations.storage.resize.ResizeRequest;
 import io.setkeeper.remote.CommandException;
-import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.cluster.KubeSession;
 import io.setkeeper.remote.cluster.MongoDeployment;
-import io.setkeeper.repository.BackupSettings;
 import io.setkeeper.restore.common.RestoreRequest;
 import io.setkeeper.restore.common.RestoreSource;
-import io.setkeeper.restore.common.RestoreTime;
 import io.setkeeper.restore.newset.RestoredDeployment;
 import io.setkeeper.restore.state.Invocation;
 import io.setkeeper.restore.state.RestoreSelector;
@@ -20,12 +16,9 @@ import io.setkeeper.server.ServerProcess;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.time.Clock;
-import java.time.Instant;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -41,10 +34,6 @@ final class RestoreOptions {
           + " today, a timestamp from date or a log, or latest. The default time zone is this"
           + " machine's. With an event of backup log, or with before:SECONDS,INCREMENT, the restore"
           + " stops directly before that event or oplog entry.";
-
-  private static final Pattern NAMESPACE = Pattern.compile("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?");
-  private static final Pattern ACCOUNT = Pattern.compile("[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?");
-  private static final int MOST_MEMBERS = 50;
 
   @Option(
       names = "--mongodb-image",
@@ -181,43 +170,7 @@ final class RestoreOptions {
    * @throws CommandException if one of them can't be used
    */
   RestoreRequest request(String time, boolean readOnly, Optional<Integer> replicas) {
-    check(into, account, replicas);
-    return new RestoreRequest(
-        RestoreTime.target(time, Instant.now(), ZoneId.systemDefault()),
-        readOnly,
-        image,
-        into,
-        account,
-        replicas,
-        storage.map(ResizeRequest::parseSize),
-        isAnyway(streams.environment()));
-  }
-
-  /** Checks the values of {@code --into}, {@code --service-account} and {@code --replicas}. */
-  static void check(Optional<String> into, Optional<String> account, Optional<Integer> replicas) {
-    checkName("--into", into, NAMESPACE);
-    checkName("--service-account", account, ACCOUNT);
-    if (account.isPresent() && into.isEmpty()) {
-      throw new CommandException(
-          "--service-account needs --into",
-          "Specify the ServiceAccount's namespace: --into NAMESPACE");
-    }
-    if (replicas.filter(count -> count < 1 || count > MOST_MEMBERS).isPresent()) {
-      throw new CommandException(
-          "A replica set can't have %d members".formatted(replicas.get()),
-          "Use --replicas 1 to " + MOST_MEMBERS);
-    }
-  }
-
-  static boolean isAnyway(Environment environment) {
-    return environment.get(BackupSettings.ANYWAY).filter(Boolean::parseBoolean).isPresent();
-  }
-
-  private static void checkName(String option, Optional<String> name, Pattern valid) {
-    if (name.filter(valid.asMatchPredicate().negate()).isPresent()) {
-      throw new CommandException(
-          "%s '%s' is not a valid Kubernetes name".formatted(option, name.get()),
-          "Use lowercase letters, digits and '-'");
-    }
+    return new RestoredSetOptions(image, into, account, replicas, storage)
+        .request(time, readOnly, streams.environment());
   }
 }

@@ -144,7 +144,7 @@ public final class UndoCommand implements Callable<Integer> {
             Optional.empty(),
             Optional.empty(),
             storage.map(ResizeRequest::parseSize),
-            RestoreOptions.isAnyway(streams.environment()));
+            RestoredSetOptions.isAnyway(streams.environment()));
     return new UndoRequest(
         id,
         new UndoScope(fields, since.map(UndoCommand::second), until.map(UndoCommand::second)),

@@ -80,31 +80,6 @@ public record RestoreRequest(
         false);
   }
 
-  /** A request for a copy that behaves as its original does, so its TTL indexes work. */
-  public RestoreRequest(
-      RestoreTarget to,
-      boolean readOnly,
-      Optional<String> image,
-      Optional<String> into,
-      Optional<String> serviceAccount,
-      Optional<Integer> replicas,
-      Optional<Quantity> storage,
-      boolean anyway,
-      BackupMode backups) {
-    this(
-        to,
-        readOnly,
-        image,
-        into,
-        serviceAccount,
-        replicas,
-        storage,
-        anyway,
-        backups,
-        Optional.of(true),
-        false);
-  }
-
   /** Whether the restored set keeps its maintenance, and the CA's key for renewals. */
   public boolean isPermanent(String originalNamespace) {
     return !readOnly && (backups != BackupMode.OFF || into.equals(Optional.of(originalNamespace)));
