@@ -1,5 +1,6 @@
 package io.setkeeper.remote.http;
 
+import io.fabric8.kubernetes.client.utils.IpAddressMatcher;
 import io.setkeeper.remote.Environment;
 import java.net.InetAddress;
 import java.net.URI;
@@ -85,22 +86,14 @@ public record EnvironmentProxies(Environment environment) {
           : host.equals(name) || host.endsWith("." + name);
     }
 
+    /** fabric8's matcher would look up a name, and fail on a wrong length. */
     private static boolean isInNetwork(InetAddress address, String network) {
-      int slash = network.indexOf('/');
-      byte[] wanted =
-          address(network.substring(0, slash)).map(InetAddress::getAddress).orElse(new byte[0]);
-      String digits = network.substring(slash + 1);
-      byte[] actual = address.getAddress();
-      if (wanted.length != actual.length || !digits.matches("[0-9]{1,3}")) {
-        return false;
-      }
-      int bits = Integer.parseInt(digits);
-      for (int i = 0; i < Math.min(bits, actual.length * 8); i++) {
-        if (((wanted[i / 8] ^ actual[i / 8]) & (0x80 >> (i % 8))) != 0) {
-          return false;
-        }
-      }
-      return true;
+      String[] parts = network.split("/", 2);
+      boolean isValid =
+          address(parts[0]).isPresent()
+              && parts[1].matches("[0-9]{1,3}")
+              && Integer.parseInt(parts[1]) <= Byte.SIZE * address.getAddress().length;
+      return isValid && new IpAddressMatcher(network).matches(address.getHostAddress());
     }
 
     /** The address that a text is. Names are not looked up. */

@@ -1,5 +1,6 @@
 package io.setkeeper.remote.http;
 
+import io.fabric8.kubernetes.client.utils.HttpClientUtils;
 import io.setkeeper.core.state.HostPort;
 import io.setkeeper.mongodb.tls.TlsSettings;
 import io.setkeeper.mongodb.tls.TlsSockets;
@@ -11,7 +12,6 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -86,8 +86,8 @@ public record ProxyAddress(Kind kind, HostPort host, Optional<String> credential
   private Socket askForTunnel(Socket socket, HostPort server) throws IOException {
     String authorization =
         credentials
-            .map(text -> Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8)))
-            .map(encoded -> "Proxy-Authorization: Basic " + encoded + "\r\n")
+            .map(HttpClientUtils::basicCredentials)
+            .map(value -> "Proxy-Authorization: " + value + "\r\n")
             .orElse("");
     String request =
         "CONNECT %1$s HTTP/1.1\r\nHost: %1$s\r\n%2$s\r\n".formatted(server, authorization);

@@ -1,13 +1,12 @@
 package io.setkeeper.remote.kubeconfig;
 
+import io.fabric8.kubernetes.client.utils.HttpClientUtils;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.util.Base64;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -50,14 +49,10 @@ interface Authorization {
     Optional<String> header =
         token
             .map(text -> "Bearer " + text)
-            .or(() -> password.map(name -> basic(name, user.text("password").orElse(""))));
+            .or(() ->
+                password.map(name ->
+                    HttpClientUtils.basicCredentials(name, user.text("password").orElse(""))));
     return () -> header;
-  }
-
-  private static String basic(String name, String password) {
-    String credentials = name + ":" + password;
-    return "Basic "
-        + Base64.getEncoder().encodeToString(credentials.getBytes(StandardCharsets.UTF_8));
   }
 
   /**

@@ -14,6 +14,7 @@ import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.KeyManager;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
@@ -39,10 +40,22 @@ final class HttpClients {
     HttpClientUtils.createApplicableInterceptors(config, factory)
         .forEach(http::addOrReplaceInterceptor);
     try {
-      return http.sslContext(SSLUtils.keyManagers(config), trust(config));
+      return http.sslContext(keys(config), trust(config));
     } catch (GeneralSecurityException | IOException | RuntimeException e) {
       throw new KubernetesClientException("TLS can't be set up", e);
     }
+  }
+
+  /** The certificate names the algorithm of its key. fabric8 would assume RSA. */
+  private static KeyManager[] keys(Config config) throws GeneralSecurityException, IOException {
+    if (config.getClientCertData() != null || config.getClientCertFile() != null) {
+      InputStream pem =
+          CertUtils.getInputStreamFromDataOrFile(
+              config.getClientCertData(), config.getClientCertFile());
+      Certificate own = CertificateFactory.getInstance("X.509").generateCertificate(pem);
+      config.setClientKeyAlgo(own.getPublicKey().getAlgorithm());
+    }
+    return SSLUtils.keyManagers(config);
   }
 
   /** As with kubectl, a cluster's own CA is the only one. fabric8 would add all of Java's. */

@@ -1,5 +1,6 @@
 package io.setkeeper.remote.cluster;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +11,7 @@ import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.remote.CommandException;
 import io.setkeeper.remote.Environment;
 import io.setkeeper.remote.http.TestProxy;
+import io.setkeeper.testkit.Authority;
 import io.setkeeper.testkit.ClosedPort;
 import io.setkeeper.testkit.FakeApi;
 import io.setkeeper.testkit.TestCertificate;
@@ -17,10 +19,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.interfaces.ECPrivateKey;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
+import org.bouncycastle.util.io.pem.PemObject;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -308,6 +314,33 @@ class KubeContextTest {
     assertThat(
             request(direct(), "{client-certificate: ann.pem, client-key: ann.key}").certificate())
         .isEqualTo("CN=ann");
+  }
+
+  @Test
+  void aClientKeyMayBeRsaOrEllipticInBothOfTheirFormats() throws Exception {
+    TestCertificate rsa = Authority.rsa().issue("ann");
+    TestCertificate elliptic = TestCertificate.of("bob");
+    var sec1 =
+        new org.bouncycastle.asn1.sec.ECPrivateKey(
+            256, ((ECPrivateKey) elliptic.key()).getS(), X9ObjectIdentifiers.prime256v1);
+
+    assertThat(subjectWith(rsa, rsa.keyPem())).isEqualTo("CN=ann");
+    assertThat(subjectWith(rsa, TestCertificate.pemOf(rsa.key()))).isEqualTo("CN=ann");
+    assertThat(subjectWith(elliptic, elliptic.keyPem())).isEqualTo("CN=bob");
+    assertThat(
+            subjectWith(
+                elliptic,
+                TestCertificate.pemOf(new PemObject("EC PRIVATE KEY", sec1.getEncoded()))))
+        .isEqualTo("CN=bob");
+  }
+
+  private String subjectWith(TestCertificate certificate, String key) throws Exception {
+    String user =
+        "{client-certificate-data: %s, client-key-data: %s}"
+            .formatted(
+                Base64.getEncoder().encodeToString(certificate.pem().getBytes(US_ASCII)),
+                Base64.getEncoder().encodeToString(key.getBytes(US_ASCII)));
+    return request(direct(), user).certificate();
   }
 
   @Test

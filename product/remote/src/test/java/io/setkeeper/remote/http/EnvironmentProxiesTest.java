@@ -54,6 +54,7 @@ class EnvironmentProxiesTest {
           10.0.0.0/8             | 11.1.2.3             | proxy
           10.1.2.3               | 10.1.2.3:6443        | direct
           fd00::/8               | [fd00::7]:6443       | direct
+          10.1.2.3/40            | 10.1.2.3             | proxy
           ten/8                  | 10.1.2.3             | proxy
           """)
   void theListOfExceptionsIsReadAsKubectlReadsIt(String exceptions, String server, String way) {
