@@ -140,7 +140,6 @@ public final class CheckCommand implements Callable<Integer> {
 
   private Bundle read(String namespace) {
     List<SourceFile> files = SourceReader.read(paths);
-    files.forEach(file -> file.warning().ifPresent(streams.err()::println));
     Bundle objects = SourceReader.objects(files, namespace);
     for (String directory : Kustomization.around(paths)) {
       String remedy = "Check its result: " + Kustomization.checkCommand(directory);

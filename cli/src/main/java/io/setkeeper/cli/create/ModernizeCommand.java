@@ -110,8 +110,7 @@ public final class ModernizeCommand implements Callable<Integer> {
                 + "restic prefers keys, so remove any from the backups' Secret before the pods restart.")
         .ifPresent(it -> written.add(new Note(String.join(" ", paths), "--backup-identity", it)));
     PrintWriter err = streams.err();
-    Report.lines(withRemarks(result, manifests, added, written, warnings), report)
-        .forEach(err::println);
+    Report.lines(withAdditions(result, added, written, warnings), report).forEach(err::println);
     return result.findings().stream().anyMatch(Diagnostic::isError) ? ExitCode.FAULTY : ExitCode.OK;
   }
 
@@ -190,18 +189,9 @@ public final class ModernizeCommand implements Callable<Integer> {
     }
   }
 
-  /** The result with notes on files whose encoding is a guess, and on those written. */
-  private static Result withRemarks(
-      Result result,
-      List<SourceFile> files,
-      List<Source> added,
-      List<Note> written,
-      List<Diagnostic> warnings) {
-    Stream<Note> remarks =
-        files.stream()
-            .flatMap(file ->
-                file.remark().stream()
-                    .map(r -> new Note(file.source().name(), "line " + r.line(), r.what())));
+  /** The result with the added files, the notes on those written, and further warnings. */
+  private static Result withAdditions(
+      Result result, List<Source> added, List<Note> written, List<Diagnostic> warnings) {
     return new Result(
         result.files(),
         Stream.concat(
@@ -209,7 +199,7 @@ public final class ModernizeCommand implements Callable<Integer> {
                 added.stream()
                     .flatMap(it -> ObjectChange.ofNewFile(it, "requested with --monitoring")))
             .toList(),
-        Stream.concat(remarks, Stream.concat(result.notes().stream(), written.stream())).toList(),
+        Stream.concat(result.notes().stream(), written.stream()).toList(),
         Stream.concat(result.findings().stream(), warnings.stream()).toList());
   }
 

@@ -160,7 +160,6 @@ public final class UpCommand implements Callable<Integer>, CommandAfterDashes.Re
         source.isPresent()
             ? SandboxJoin.files(source.get(), active, dist, setup.database(), out()::println)
             : sources(dist);
-    sources.forEach(file -> file.warning().ifPresent(streams.err()::println));
     UpObjects objects =
         UpObjects.of(
             Manifests.of(

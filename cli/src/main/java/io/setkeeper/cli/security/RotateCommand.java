@@ -119,9 +119,12 @@ public final class RotateCommand {
 
     private static SecretInput read() {
       try {
-        byte[] bytes = System.in.readAllBytes();
-        return new SecretInput(
-            "standard input", Encoding.of(bytes).orElse(Encoding.UTF_8).decode(bytes));
+        String text =
+            Encoding.text(System.in.readAllBytes())
+                .orElseThrow(() ->
+                    new CommandException(
+                        "Standard input is not UTF-8 text", "Write the password there as UTF-8"));
+        return new SecretInput("standard input", text);
       } catch (IOException e) {
         throw new CommandException(
             "Standard input can't be read: " + e, "Write the password there");

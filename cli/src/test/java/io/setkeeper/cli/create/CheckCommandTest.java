@@ -59,11 +59,9 @@ class CheckCommandTest {
   }
 
   @Test
-  void aGuessedEncodingIsToldOnStandardErrorAndLeavesTheJsonWhole() throws IOException {
-    check(saved("# für uns\n" + set, "windows-1252"), "-o", "json");
-
-    assertThat(Json.MAPPER.readTree(out.toString()).isArray()).isTrue();
-    assertThat(err.toString()).contains("set.yaml: line 1: it is not UTF-8");
+  void aFileThatIsNotUtf8IsRefused() throws IOException {
+    assertThat(check(saved("# für uns\n" + set, "windows-1252"))).isEqualTo(ExitCode.WRONG);
+    assertThat(err.toString()).contains("set.yaml is not UTF-8 text", "save it as UTF-8");
   }
 
   @Test

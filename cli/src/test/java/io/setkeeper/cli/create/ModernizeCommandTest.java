@@ -154,13 +154,13 @@ class ModernizeCommandTest {
   void aFileThatIsNotTextIsRefusedByItsName() throws IOException {
     Path picture = Files.write(directory.resolve("p.yaml"), new byte[] {'P', 0, (byte) 0xe4, 1, 2});
     refused(recipe.toString(), picture.toString(), "--in-place");
-    assertThat(err.toString()).contains(picture + " is not text");
+    assertThat(err.toString()).contains(picture + " is not UTF-8 text");
     assertThat(recipe.resolve(NAME)).content().contains("v1beta1");
   }
 
   @Test
   void inPlaceAFileKeepsItsEncoding() throws IOException {
-    for (String charset : new String[] {"UTF-16", "windows-1252"}) {
+    for (String charset : new String[] {"UTF-16", "UTF-8"}) {
       Path file = recipe.resolve(NAME);
       String text = "# für uns\n" + Files.readString(Path.of("../examples/mongo", NAME));
       Files.write(file, text.replace("\n", "\r\n").getBytes(Charset.forName(charset)));
@@ -169,7 +169,6 @@ class ModernizeCommandTest {
           .startsWith("# für uns\r\n")
           .contains("apiVersion: apps/v1\r\n");
     }
-    assertThat(err.toString()).contains(NAME + ": line 1: it is not UTF-8");
   }
 
   @Test
@@ -201,8 +200,12 @@ class ModernizeCommandTest {
   @Test
   void changesAreReportedAsJson() {
     assertThat(run(recipe.toString(), "--report", "json")).isZero();
-    assertThat(JsonMapper.shared().readTree(err.toString()).path("changes").size())
-        .isGreaterThan(15);
+    var report = JsonMapper.shared().readTree(err.toString());
+    assertThat(report.propertyNames()).containsExactly("changes", "notes", "findings");
+    assertThat(report.path("changes").size()).isGreaterThan(15);
+    assertThat(report.at("/changes/0").propertyNames())
+        .containsExactly("file", "object", "change", "why");
+    assertThat(report.at("/notes/0").propertyNames()).containsExactly("file", "object", "note");
   }
 
   @Test

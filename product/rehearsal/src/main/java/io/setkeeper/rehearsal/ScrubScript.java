@@ -27,7 +27,7 @@ record ScrubScript(Path file) {
       return List.of(path.toString());
     }
     byte[] saved = read();
-    String text = asJavaScript(Encoding.of(saved).orElse(Encoding.UTF_8).decode(saved));
+    String text = asJavaScript(Encoding.text(saved).orElseThrow(this::notText));
     boolean isSame = Arrays.equals(saved, text.getBytes(StandardCharsets.UTF_8));
     return List.of(
         "mongosh",
@@ -45,6 +45,11 @@ record ScrubScript(Path file) {
    */
   static String asJavaScript(String script) {
     return USE.matcher(script).replaceAll("$1use(\"$2\");");
+  }
+
+  private CommandException notText() {
+    return new CommandException(
+        "The script %s is not UTF-8 text".formatted(file), "Save it as UTF-8");
   }
 
   private byte[] read() {

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /**
  * The reader of the files that a user names. Every command uses it, so all of them take the same
- * files, in any encoding. Used once.
+ * files. Used once.
  */
 public final class SourceReader {
   private static final String INPUT = "-";
@@ -59,17 +59,13 @@ public final class SourceReader {
   }
 
   private void add(Optional<Path> path, String name) {
-    byte[] bytes = bytes(path, name);
-    Encoding encoding =
-        Encoding.of(bytes)
-            .orElseThrow(
-                () -> new CommandException(name + " is not text", "Specify a YAML or JSON file"));
-    files.add(
-        new SourceFile(
-            path,
-            new Source(name, encoding.decode(bytes)),
-            encoding,
-            Encoding.remark(bytes, encoding)));
+    Encoding.Decoded file =
+        Encoding.decode(bytes(path, name))
+            .orElseThrow(() ->
+                new CommandException(
+                    name + " is not UTF-8 text",
+                    "Specify a YAML or JSON file, and save it as UTF-8"));
+    files.add(new SourceFile(path, new Source(name, file.text()), file.encoding()));
   }
 
   private byte[] bytes(Optional<Path> path, String name) {

@@ -73,8 +73,7 @@ record SecretReferences(Environment environment, Optional<Kube> kube, String nam
   /** The message omits the reference, because it may be the password itself. */
   private static String file(String option, String name) {
     try (var in = Files.newInputStream(Path.of(name))) {
-      byte[] bytes = in.readNBytes(MOST_BYTES);
-      return Encoding.of(bytes).orElseThrow(IOException::new).decode(bytes);
+      return Encoding.text(in.readNBytes(MOST_BYTES)).orElseThrow(IOException::new);
     } catch (IOException | InvalidPathException e) {
       throw new CommandException(
           option + " names no readable text file",

@@ -3,7 +3,6 @@ package io.setkeeper.authoring.files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.setkeeper.manifests.text.Remark;
 import io.setkeeper.remote.CommandException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -41,7 +40,7 @@ class SourceReaderTest {
   @Test
   void eachFileKeepsItsEncoding() throws IOException {
     Path file = directory.resolve("f.yaml");
-    for (String charset : new String[] {"UTF-8", "UTF-16LE", "windows-1252"}) {
+    for (String charset : new String[] {"UTF-8", "UTF-16"}) {
       byte[] bytes = "a: für\r\n".getBytes(Charset.forName(charset));
       SourceFile read = read(Files.write(file, bytes)).getFirst();
       assertThat(read.source().text()).isEqualTo("a: für\r\n");
@@ -50,11 +49,10 @@ class SourceReaderTest {
   }
 
   @Test
-  void aFileThatIsNotUtf8IsRemarkedWithItsLine() throws IOException {
+  void aFileThatIsNotUtf8IsRefused() throws IOException {
     byte[] bytes = "a: 1\nb: für\n".getBytes(StandardCharsets.ISO_8859_1);
-    assertThat(read(Files.write(directory.resolve("f.yaml"), bytes)).getFirst().remark())
-        .contains(
-            new Remark(2, "it is not UTF-8, so its non-ASCII characters are read as Windows-1252"));
+    Path file = Files.write(directory.resolve("f.yaml"), bytes);
+    assertThatThrownBy(() -> read(file)).hasMessageContaining("f.yaml is not UTF-8 text");
   }
 
   @Test
@@ -64,7 +62,7 @@ class SourceReaderTest {
         .hasMessageContaining("nowhere.yaml");
     assertThatThrownBy(() -> read(directory)).hasMessageContaining("no .yaml");
     Path picture = Files.write(directory.resolve("picture.yaml"), new byte[] {(byte) 0xff, 0, 1});
-    assertThatThrownBy(() -> read(picture)).hasMessageContaining("picture.yaml is not text");
+    assertThatThrownBy(() -> read(picture)).hasMessageContaining("picture.yaml is not UTF-8 text");
   }
 
   @Test

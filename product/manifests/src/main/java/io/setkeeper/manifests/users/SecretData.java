@@ -56,17 +56,15 @@ public final class SecretData {
   }
 
   /**
-   * The text of an entry, in whichever encoding its file was saved.
+   * The text of an entry, without the byte-order mark that its file may have had.
    *
    * @throws UnusableManifest if it is no text
    */
   public Optional<String> text(String key) {
     return bytes(key)
         .map(bytes ->
-            Encoding.of(bytes)
-                .filter(it -> Encoding.remark(bytes, it).isEmpty())
-                .orElseThrow(() -> fault(key, "is not Unicode text", "Save it as UTF-8"))
-                .decode(bytes));
+            Encoding.text(bytes)
+                .orElseThrow(() -> fault(key, "is not Unicode text", "Save it as UTF-8")));
   }
 
   UnusableManifest fault(String key, String problem, String remedy) {

@@ -1,16 +1,10 @@
 package io.setkeeper.server.seed;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.setkeeper.manifests.text.Encoding;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.io.Reader;
-import java.io.StringReader;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -31,9 +25,6 @@ record ExportedCollection(Path path, Optional<String> database, String name, Str
     implements SeedFile {
   private static final Pattern FILE =
       Pattern.compile("(?i)(.+)\\.(json|jsonl|ndjson|csv|tsv)(?:\\.gz)?");
-
-  /** A larger file is streamed, so its encoding can't be guessed from all its bytes. */
-  private static final int SMALL = 4 << 20;
 
   /** The export in a file; empty if its name is not that of one. */
   static Optional<ExportedCollection> at(Path path, Optional<String> database) {
@@ -70,26 +61,12 @@ record ExportedCollection(Path path, Optional<String> database, String name, Str
   void read(Consumer<BsonDocument> each) throws IOException {
     try (InputStream in = BsonFile.open(path)) {
       if (format.contains("json")) {
-        ExtendedJson.read(text(in), each);
+        ExtendedJson.read(Encoding.reader(in), each);
       } else {
-        new DelimitedText(text(in), format.equals("tsv")).read(each);
+        new DelimitedText(Encoding.reader(in), format.equals("tsv")).read(each);
       }
     } catch (CharacterCodingException e) {
       throw new IOException("it is not UTF-8", e);
     }
-  }
-
-  private static Reader text(InputStream in) throws IOException {
-    in.mark(SMALL);
-    byte[] start = in.readNBytes(SMALL);
-    if (start.length < SMALL) {
-      return new StringReader(SeedData.text(start));
-    }
-    in.reset();
-    Optional<Encoding> marked = Encoding.of(Arrays.copyOf(start, 4)).filter(Encoding::mark);
-    if (marked.isPresent()) {
-      in.skipNBytes("\uFEFF".getBytes(marked.get().charset()).length);
-    }
-    return new InputStreamReader(in, marked.map(Encoding::charset).orElse(UTF_8).newDecoder());
   }
 }

@@ -174,9 +174,9 @@ public final class SeedData {
         "Correct it, or take it out of the seed data");
   }
 
-  /** The text of a file, in whichever encoding it was saved. */
+  /** The text of a file. */
   static String text(byte[] file) throws IOException {
-    return Encoding.of(file).orElseThrow(() -> new IOException("it is not text")).decode(file);
+    return Encoding.text(file).orElseThrow(() -> new IOException("it is not UTF-8"));
   }
 
   /**

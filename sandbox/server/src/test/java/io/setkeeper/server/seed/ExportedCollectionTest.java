@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.setkeeper.remote.Environment;
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bson.BsonDocument;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,7 +26,6 @@ class ExportedCollectionTest {
   @CsvSource({
     "UTF-8, true, 0",
     "UTF-16LE, true, 0",
-    "windows-1252, false, 0",
     "UTF-8, true, 2200000",
     "UTF-8, false, 2200000",
     "UTF-16LE, true, 1100000"
@@ -41,6 +42,15 @@ class ExportedCollectionTest {
 
       assertThat(documents).containsExactly(BsonDocument.parse("{tea: 'grün'}"));
     }
+  }
+
+  @Test
+  void aFileThatIsNotUtf8IsRefused() throws IOException {
+    Path path =
+        Files.writeString(directory.resolve("a.csv"), "tea\ngrün", StandardCharsets.ISO_8859_1);
+    ExportedCollection collection = ExportedCollection.at(path, Optional.empty()).orElseThrow();
+
+    assertThatThrownBy(() -> collection.read(_ -> {})).hasMessage("it is not UTF-8");
   }
 
   @ParameterizedTest
