@@ -130,7 +130,11 @@ class ModuleRulesTest {
                       "javax.")),
               Map.entry(
                   "manifests",
-                  List.of("io.setkeeper.core.", "tools.jackson.", "org.snakeyaml.engine.")),
+                  List.of(
+                      "io.setkeeper.core.",
+                      "tools.jackson.",
+                      "com.fasterxml.jackson.annotation.",
+                      "org.snakeyaml.engine.")),
               Map.entry(
                   "mongodb",
                   List.of(
@@ -263,6 +267,7 @@ class ModuleRulesTest {
                       "io.setkeeper.observe.",
                       "io.setkeeper.repository.",
                       "io.setkeeper.remote.",
+                      "com.fasterxml.jackson.annotation.",
                       "tools.jackson.")),
               Map.entry("engine", operationsOn()),
               Map.entry("authoring", operationsOn("engine")),
@@ -351,6 +356,7 @@ class ModuleRulesTest {
                 "io.fabric8.",
                 "org.bouncycastle.",
                 "javax.security.",
+                "com.fasterxml.jackson.annotation.",
                 "tools.jackson.",
                 "org.slf4j."))
         .toList();

@@ -3,35 +3,29 @@ package io.setkeeper.kubernetes.history;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.vitals.RolledBackWrites;
 import io.setkeeper.core.vitals.VolumeRollbacks;
-import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
-import java.time.DateTimeException;
-import java.time.Instant;
+import io.setkeeper.manifests.json.StoredJson;
 import java.util.List;
 import java.util.Optional;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** A member's rollbacks as JSON, in an annotation that only a pod with a rollback has. */
 public final class RollbackAnnotation {
+  private record Stored(String directory, List<RolledBackWrites> rollbacks) {
+    Stored {
+      rollbacks = List.copyOf(rollbacks);
+    }
+  }
 
   private RollbackAnnotation() {}
 
   /** The annotation's value; empty without a rollback. */
   public static Optional<String> text(VolumeRollbacks rollbacks) {
-    ObjectNode json = Json.object().put("directory", rollbacks.directory());
-    rollbacks.all().forEach(it -> put(Json.list(json, "rollbacks").addObject(), it));
-    return Optional.of(json.toString()).filter(_ -> !rollbacks.all().isEmpty());
-  }
-
-  private static void put(ObjectNode json, RolledBackWrites writes) {
-    json.put("at", writes.at().toString()).put("lastWrite", writes.lastWrite().toString());
-    json.put("inserts", writes.inserts()).put("updates", writes.updates());
-    json.put("deletes", writes.deletes()).put("commands", writes.commands());
-    writes.namespaces().forEach(json.putArray("namespaces")::add);
-    json.put("hasFiles", writes.hasFiles());
+    if (rollbacks.all().isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(Json.of(new Stored(rollbacks.directory(), rollbacks.all())).toString());
   }
 
   /** The rollbacks that a pod reports. */
@@ -50,25 +44,8 @@ public final class RollbackAnnotation {
 
   /** The rollbacks in the annotation's value; none if it is empty or invalid. */
   public static VolumeRollbacks parse(String text) {
-    try {
-      JsonNode json = Json.MAPPER.readTree(text);
-      return new VolumeRollbacks(
-          Json.text(json, "directory"),
-          Fields.objects(json, "rollbacks").stream().map(RollbackAnnotation::writes).toList());
-    } catch (JacksonException | DateTimeException _) {
-      return VolumeRollbacks.NONE;
-    }
-  }
-
-  private static RolledBackWrites writes(JsonNode json) {
-    return new RolledBackWrites(
-        Instant.parse(Json.text(json, "at")),
-        Instant.parse(Json.text(json, "lastWrite")),
-        Json.number(json, 0, "inserts"),
-        Json.number(json, 0, "updates"),
-        Json.number(json, 0, "deletes"),
-        Json.number(json, 0, "commands"),
-        Fields.texts(json, "namespaces"),
-        Fields.flag(json, "hasFiles"));
+    return StoredJson.readWithDefaults(text, Stored.class)
+        .map(it -> new VolumeRollbacks(it.directory(), it.rollbacks()))
+        .orElse(VolumeRollbacks.NONE);
   }
 }

@@ -38,6 +38,11 @@ public final class Json {
     return (ObjectNode) MAPPER.readTree(json);
   }
 
+  /** A record as an object, with its components in their order. An empty one is null. */
+  public static ObjectNode of(Record value) {
+    return MAPPER.valueToTree(value);
+  }
+
   /** The value at the path; a missing node if there is none. */
   public static JsonNode at(JsonNode root, String... path) {
     JsonNode node = root;

@@ -1,5 +1,6 @@
 package io.setkeeper.manifests.modernize;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.setkeeper.manifests.model.Item;
 
 /**
@@ -7,7 +8,7 @@ import io.setkeeper.manifests.model.Item;
  *
  * @param object its kind and name
  */
-public record Note(String file, String object, String what) {
+public record Note(String file, String object, @JsonProperty("note") String what) {
   static Note of(Item item, String what) {
     return new Note(item.file(), item.toString(), what);
   }

@@ -1,5 +1,7 @@
 package io.setkeeper.manifests.modernize;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Step;
@@ -14,7 +16,11 @@ import java.util.stream.Stream;
  * @param added the new object, if it adds one
  */
 public record ObjectChange(
-    String file, String object, String what, String why, Optional<String> added) {
+    String file,
+    String object,
+    @JsonProperty("change") String what,
+    String why,
+    @JsonIgnore Optional<String> added) {
   /** The addition of each object in a new file. */
   public static Stream<ObjectChange> ofNewFile(Source file, String why) {
     return ParsedFile.of(file.name(), file.text()).trees().stream()

@@ -1,13 +1,11 @@
 package io.setkeeper.manifests.modernize;
 
-import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.manifests.check.FindingText;
+import io.setkeeper.manifests.json.Json;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The report on what was changed. */
@@ -28,7 +26,7 @@ public final class Report {
   /** The lines of the report. */
   public static List<String> lines(Result result, Format format) {
     if (format == Format.json) {
-      return List.of(json(result).toPrettyString());
+      return List.of(Json.of(Output.of(result)).toPrettyString());
     }
     List<String> lines = new ArrayList<>();
     if (result.changes().isEmpty()) {
@@ -72,29 +70,13 @@ public final class Report {
     return lines;
   }
 
-  private static ObjectNode json(Result result) {
-    ObjectNode root = JsonNodeFactory.instance.objectNode();
-    ArrayNode changes = root.putArray("changes");
-    for (ObjectChange change : result.changes()) {
-      changes
-          .addObject()
-          .put("file", change.file())
-          .put("object", change.object())
-          .put("change", change.what())
-          .put("why", change.why());
+  /** The report as JSON. The components of these records are a contract with scripts. */
+  private record Output(List<ObjectChange> changes, List<Note> notes, List<ObjectNode> findings) {
+    static Output of(Result result) {
+      return new Output(
+          result.changes(),
+          result.notes(),
+          result.findings().stream().map(FindingText::json).toList());
     }
-    ArrayNode notes = root.putArray("notes");
-    for (Note note : result.notes()) {
-      notes
-          .addObject()
-          .put("file", note.file())
-          .put("object", note.object())
-          .put("note", note.what());
-    }
-    ArrayNode findings = root.putArray("findings");
-    for (Diagnostic finding : result.findings()) {
-      findings.add(FindingText.json(finding));
-    }
-    return root;
   }
 }

@@ -1,5 +1,7 @@
 package io.setkeeper.status.advise;
 
+import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.setkeeper.core.diagnostic.Diagnostic;
 import io.setkeeper.status.advise.query.SlowLog;
 import java.time.Duration;
@@ -61,12 +63,16 @@ public record Advice(
       String namespace,
       String operation,
       String shape,
-      List<String> applications,
-      List<String> members,
       long count,
-      Duration time,
+      @JsonProperty("totalMillis")
+          @JsonFormat(
+              shape = JsonFormat.Shape.NUMBER_INT,
+              without = JsonFormat.Feature.WRITE_DATE_TIMESTAMPS_AS_NANOSECONDS)
+          Duration time,
       long docsExamined,
       long keysExamined,
       long returned,
-      String plan) {}
+      String plan,
+      List<String> applications,
+      List<String> members) {}
 }

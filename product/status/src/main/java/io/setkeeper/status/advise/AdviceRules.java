@@ -129,13 +129,13 @@ record AdviceRules(List<SetSample> sets, boolean isWhole, Instant since, Instant
         shape.query().namespace(),
         shape.query().operation(),
         shape.query().text(),
-        shape.applications(),
-        shape.members(),
         shape.count(),
         shape.time(),
         shape.totals().get(Measure.DOCS_EXAMINED),
         shape.totals().get(Measure.KEYS_EXAMINED),
         shape.totals().get(Measure.RETURNED),
-        shape.plan());
+        shape.plan(),
+        shape.applications(),
+        shape.members());
   }
 }

@@ -1,9 +1,12 @@
 package io.setkeeper.status.backup;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.setkeeper.core.keys.Annotations;
-import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.json.StoredJson;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.remote.cluster.Kube;
@@ -11,11 +14,9 @@ import io.setkeeper.remote.cluster.MongoDeployment;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.system.DurationText;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -27,9 +28,15 @@ import tools.jackson.databind.node.ObjectNode;
  * @param notPossible those of the steps that could not be tried
  * @param upgrade the version to which it has upgraded its copy
  */
+@JsonPropertyOrder({"finished", "result"})
 public record LastRehearsal(
-    Instant finished, List<String> failed, List<String> notPossible, Optional<String> upgrade) {
+    Instant finished,
+    List<String> failed,
+    List<String> notPossible,
+    @JsonProperty("upgradedTo") Optional<String> upgrade) {
   private static final int FORMAT = 1;
+
+  private record Stored(@JsonUnwrapped LastRehearsal rehearsal, int format) {}
 
   /** The Lease of a StatefulSet or a sharded cluster. */
   public static Ref lease(String namespace, String deployment) {
@@ -61,19 +68,10 @@ public record LastRehearsal(
 
   /** The result on a Lease; empty if it is damaged, or has a later format. */
   public static Optional<LastRehearsal> in(JsonNode lease) {
-    try {
-      JsonNode json = Json.MAPPER.readTree(Meta.annotation(lease, Annotations.LAST_REHEARSAL));
-      return Json.number(json, 0, "format") != FORMAT
-          ? Optional.empty()
-          : Optional.of(
-              new LastRehearsal(
-                  Instant.parse(Json.text(json, "finished")),
-                  Fields.texts(json, "failed"),
-                  Fields.texts(json, "notPossible"),
-                  Fields.optional(json, "upgradedTo")));
-    } catch (JacksonException | DateTimeParseException damaged) {
-      return Optional.empty();
-    }
+    return StoredJson.readWithDefaults(
+            Meta.annotation(lease, Annotations.LAST_REHEARSAL), Stored.class)
+        .filter(it -> it.format() == FORMAT)
+        .map(Stored::rehearsal);
   }
 
   /** Stores it beside a deployment. */
@@ -83,7 +81,7 @@ public record LastRehearsal(
     ObjectNode lease =
         Meta.create(ref.apiVersion(), Kind.LEASE.kind(), ref.namespace(), ref.name());
     Json.with(lease, "metadata", "annotations")
-        .put(Annotations.LAST_REHEARSAL, json().put("format", FORMAT).toString());
+        .put(Annotations.LAST_REHEARSAL, Json.of(new Stored(this, FORMAT)).toString());
     if (kube.find(ref).isPresent()) {
       kube.patch(ref, lease);
     } else {
@@ -95,15 +93,14 @@ public record LastRehearsal(
     return failed.isEmpty();
   }
 
+  @JsonProperty
+  String result() {
+    return hasPassed() ? "passed" : "failed";
+  }
+
   /** The object in the JSON output of {@code status}. */
   public ObjectNode json() {
-    ObjectNode json =
-        Json.object()
-            .put("finished", finished.toString())
-            .put("result", hasPassed() ? "passed" : "failed");
-    failed.forEach(json.putArray("failed")::add);
-    notPossible.forEach(json.putArray("notPossible")::add);
-    return json.put("upgradedTo", upgrade.orElse(null));
+    return Json.of(this);
   }
 
   /** The result and its age, such as {@code passed 3d ago, with an upgrade to 8.0}. */

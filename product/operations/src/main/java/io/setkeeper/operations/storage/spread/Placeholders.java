@@ -190,9 +190,7 @@ record Placeholders(Kube kube, Ref statefulSet, boolean isAutomatic) {
 
   private void create(ObjectNode pod, Move move) {
     Json.with(pod, "metadata", "annotations")
-        .put(
-            Annotations.PLACEHOLDER_FOR,
-            RecordedMove.json(move).put("automatic", isAutomatic).toString());
+        .put(Annotations.PLACEHOLDER_FOR, Json.of(move).put("automatic", isAutomatic).toString());
     try {
       kube.create(Ref.to(Kind.POD, statefulSet.namespace(), Json.name(pod)), pod);
     } catch (ApiException e) {

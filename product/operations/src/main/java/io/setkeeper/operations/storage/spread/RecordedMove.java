@@ -1,13 +1,15 @@
 package io.setkeeper.operations.storage.spread;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.setkeeper.core.keys.Annotations;
 import io.setkeeper.core.plan.spread.Move;
-import io.setkeeper.core.quorum.SinglePoint;
 import io.setkeeper.engine.AnnotationPatch;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.ObservedSet;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.StoredJson;
 import io.setkeeper.manifests.model.MaintenanceAnnotations;
 import io.setkeeper.operations.storage.replace.MemberObjects;
 import io.setkeeper.operations.storage.replace.RebuildAnnotations;
@@ -20,14 +22,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A move that has begun, as an annotation of the StatefulSet records it. Pure.
  *
  * @param isAutomatic whether {@code maintain} has begun it, and may therefore continue it
  */
-public record RecordedMove(Move move, Instant begunAt, boolean isAutomatic) {
+public record RecordedMove(
+    @JsonUnwrapped Move move, Instant begunAt, @JsonProperty("automatic") boolean isAutomatic) {
   private static final String MOVED_AT = MaintenanceAnnotations.STATUS + "moved-at-";
 
   /** For this long, no automatic move touches a node or zone that has a member which was moved. */
@@ -62,40 +64,13 @@ public record RecordedMove(Move move, Instant begunAt, boolean isAutomatic) {
   }
 
   private static RecordedMove parse(String key, String text) {
-    try {
-      JsonNode json = Json.parse(text);
-      return new RecordedMove(
-          move(text).orElseThrow(() -> new IllegalArgumentException(text)),
-          Instant.parse(Json.text(json, "begunAt")),
-          Fields.flag(json, "automatic"));
-    } catch (RuntimeException _) {
-      throw new BlockedException(SpreadReason.RECORD_INVALID.with(key));
-    }
+    return StoredJson.readWithDefaults(text, RecordedMove.class)
+        .orElseThrow(() -> new BlockedException(SpreadReason.RECORD_INVALID.with(key)));
   }
 
   /** The move in an annotation; empty if the text is none. */
   static Optional<Move> move(String text) {
-    try {
-      JsonNode json = Json.parse(text);
-      return Optional.of(
-          new Move(
-              Move.Way.valueOf(Json.text(json, "way")),
-              SinglePoint.Kind.valueOf(Json.text(json, "kind")),
-              Fields.number(json, 0, "ordinal"),
-              Json.text(json, "pod"),
-              Json.text(json, "podUid"),
-              Fields.strings(json, "avoided"),
-              Fields.number(json, 0, "needed")));
-    } catch (RuntimeException _) {
-      return Optional.empty();
-    }
-  }
-
-  static ObjectNode json(Move move) {
-    ObjectNode json = Json.object().put("way", move.way().name()).put("kind", move.kind().name());
-    json.put("ordinal", move.ordinal()).put("pod", move.pod()).put("podUid", move.podUid());
-    move.avoided().forEach(json.putObject("avoided")::put);
-    return json.put("needed", move.needed());
+    return StoredJson.readWithDefaults(text, Move.class);
   }
 
   /** The pods that {@code maintain} has moved recently. */
@@ -112,12 +87,12 @@ public record RecordedMove(Move move, Instant begunAt, boolean isAutomatic) {
   }
 
   AnnotationPatch begun(ObservedSet set) {
-    String time = begunAt.truncatedTo(ChronoUnit.SECONDS).toString();
-    String value = json(move).put("begunAt", time).put("automatic", isAutomatic).toString();
+    Instant time = begunAt.truncatedTo(ChronoUnit.SECONDS);
+    String value = Json.of(new RecordedMove(move, time, isAutomatic)).toString();
     return AnnotationPatch.set(Annotations.MOVED_MEMBER + move.ordinal(), value)
         .and(
             isAutomatic
-                ? AnnotationPatch.set(MOVED_AT + move.ordinal(), time)
+                ? AnnotationPatch.set(MOVED_AT + move.ordinal(), time.toString())
                 : AnnotationPatch.NONE)
         .and(
             move.way() == Move.Way.VOTE
