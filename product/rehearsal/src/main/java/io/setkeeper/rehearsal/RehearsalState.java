@@ -3,13 +3,12 @@ package io.setkeeper.rehearsal;
 import io.setkeeper.core.keys.Labels;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.remote.CommandException;
+import io.setkeeper.remote.cluster.ConfigMapStore;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.restore.state.Invocation;
-import io.setkeeper.restore.state.RestoreState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -24,8 +23,8 @@ import tools.jackson.databind.node.ObjectNode;
  * so of two commands only the last one continues.
  */
 final class RehearsalState {
-  private static final String FORMAT = "1";
-  private static final String KEY = "rehearsal.json";
+  private static final ConfigMapStore<ObjectNode> STORE =
+      new ConfigMapStore<>(ObjectNode.class, "rehearsal.json", Labels.REHEARSAL_STATE, "1");
   private static final String PROCESS = "process";
   private static final String STEPS = "steps";
   private static final String SCRUB = "scrub";
@@ -91,15 +90,15 @@ final class RehearsalState {
 
   /** The states in a namespace, or in all if that is empty. */
   static List<RehearsalState> in(Kube kube, String namespace) {
-    return kube.list(Kind.CONFIG_MAP, namespace, Labels.REHEARSAL_STATE + "=" + FORMAT).stream()
+    return STORE.list(kube, namespace).stream()
         .flatMap(it -> parse(kube, it.asObject()).stream())
         .toList();
   }
 
   /** Whoever may write a ConfigMap must not be able to point it at another namespace. */
   private static Optional<RehearsalState> parse(Kube kube, ObjectNode map) {
-    return RestoreState.parse(Json.text(map, "data", KEY), ObjectNode.class)
-        .filter(_ -> FORMAT.equals(Meta.labels(map).get(Labels.REHEARSAL_STATE)))
+    return STORE
+        .parse(map)
         .map(it -> new RehearsalState(kube, it, Optional.of(map)))
         .filter(it ->
             it.place()
@@ -206,23 +205,12 @@ final class RehearsalState {
    * @throws CommandException if another command has taken the rehearsal over
    */
   void save() {
-    Ref ref = place().stateRef();
     if (isTaken) {
       stored = Optional.of(checkOwn());
     }
-    ObjectNode map =
-        stored
-            .map(Kube::patchOf)
-            .orElseGet(
-                () -> Meta.create("v1", Kind.CONFIG_MAP.kind(), ref.namespace(), ref.name()));
-    Json.with(map, "metadata", "labels").put(Labels.REHEARSAL_STATE, FORMAT);
-    Json.with(map, "data").put(KEY, json.toString());
-    if (stored.isPresent()) {
-      kube.patch(ref, map);
-    } else {
-      kube.create(ref, map);
-      stored = Optional.of(map);
-    }
+    ObjectNode map = STORE.configMap(place().stateRef(), json);
+    STORE.save(kube, stored, map);
+    stored = Optional.of(stored.orElse(map));
   }
 
   /** Returns the ConfigMap, if no other command has taken the rehearsal over. */

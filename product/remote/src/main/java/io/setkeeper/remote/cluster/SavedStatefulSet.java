@@ -2,7 +2,6 @@ package io.setkeeper.remote.cluster;
 
 import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.manifests.json.Json;
-import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.remote.CommandException;
@@ -19,29 +18,21 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record SavedStatefulSet(Kube kube, Ref statefulSet) {
   private static final String SUFFIX = "-resize";
-  private static final String KEY = "statefulset.json";
+  private static final ConfigMapStore<ObjectNode> STORE =
+      new ConfigMapStore<>(
+          ObjectNode.class, "statefulset.json", WellKnownKeys.MANAGED_BY, "setkeeper");
 
   /** The manifest; empty if nothing is saved. */
   public Optional<ObjectNode> read() {
-    return object().map(object -> Json.parse(Json.text(object, "data", KEY)));
+    return object().flatMap(STORE::parse);
   }
 
   /** Saves a manifest, in place of an earlier one. */
   public void save(ObjectNode manifest) {
-    Optional<ObjectNode> there = object();
-    if (there.isPresent()) {
-      ObjectNode patch = Kube.patchOf(there.get());
-      patch.putObject("data").put(KEY, manifest.toString());
-      kube.patch(ref(), patch);
-      return;
-    }
-    ObjectNode object = Meta.create("v1", "ConfigMap", ref().namespace(), ref().name());
-    Json.with(object, "metadata", "labels").put(WellKnownKeys.MANAGED_BY, "setkeeper");
-    object
-        .putObject("data")
-        .put(KEY, manifest.toString())
+    ObjectNode map = STORE.configMap(ref(), manifest);
+    Json.with(map, "data")
         .put("README", "If there is no %s: %s\n".formatted(statefulSet, howToCreate()));
-    kube.create(ref(), object);
+    STORE.save(kube, object(), map);
   }
 
   /** Deletes what is saved. */
@@ -68,18 +59,13 @@ public record SavedStatefulSet(Kube kube, Ref statefulSet) {
 
   private Optional<ObjectNode> object() {
     Optional<ObjectNode> found = kube.find(ref());
-    if (found.filter(object -> !isOurs(object)).isPresent()) {
+    if (found.isPresent() && STORE.parse(found.get()).isEmpty()) {
       throw new CommandException(
           "%s in namespace %s has the name under which the StatefulSet would be saved"
               .formatted(ref(), ref().namespace()),
           "Give it another name");
     }
     return found;
-  }
-
-  private static boolean isOurs(JsonNode object) {
-    return Json.text(object, "metadata", "labels", WellKnownKeys.MANAGED_BY).equals("setkeeper")
-        && Json.has(object, "data", KEY);
   }
 
   /**
@@ -94,14 +80,13 @@ public record SavedStatefulSet(Kube kube, Ref statefulSet) {
         named
             .map(List::of)
             .orElseGet(() ->
-                kube.list(Kind.CONFIG_MAP, namespace).stream()
-                    .filter(SavedStatefulSet::isOurs)
+                STORE.list(kube, namespace).stream()
                     .map(object -> Json.name(object).replaceFirst(SUFFIX + "$", ""))
                     .toList());
     return names.stream()
         .map(name -> new SavedStatefulSet(kube, Ref.to(Kind.STATEFUL_SET, namespace, name)))
         .filter(saved -> kube.find(saved.statefulSet()).isEmpty())
-        .filter(saved -> kube.find(saved.ref()).filter(SavedStatefulSet::isOurs).isPresent())
+        .filter(saved -> kube.find(saved.ref()).flatMap(STORE::parse).isPresent())
         .toList();
   }
 

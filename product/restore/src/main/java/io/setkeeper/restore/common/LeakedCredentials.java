@@ -1,6 +1,7 @@
 package io.setkeeper.restore.common;
 
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.StoredJson;
 import io.setkeeper.manifests.pod.BackupSecrets;
 import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.template.PodTemplate;
@@ -73,7 +74,7 @@ public record LeakedCredentials(
 
   /** The credentials that a restore has stored. */
   public static Optional<LeakedCredentials> in(RestoreState state) {
-    return state.detail(DETAIL).flatMap(it -> RestoreState.parse(it, LeakedCredentials.class));
+    return state.detail(DETAIL).flatMap(it -> StoredJson.read(it, LeakedCredentials.class));
   }
 
   /** The stored form. */

@@ -10,6 +10,7 @@ import io.setkeeper.kubernetes.ApiErrors;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.json.StoredJson;
 import io.setkeeper.manifests.model.ApiException;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Kind;
@@ -91,16 +92,16 @@ final class InPlaceClient {
     stored = kube.find(stateRef());
     users =
         detail(USERS)
-            .flatMap(it -> RestoreState.parse(it, SwitchUsers.class))
+            .flatMap(it -> StoredJson.read(it, SwitchUsers.class))
             .orElse(SwitchUsers.NONE);
     oplogs =
         detail(OPLOGS)
-            .flatMap(it -> RestoreState.parse(it, SwitchOplogs.class))
+            .flatMap(it -> StoredJson.read(it, SwitchOplogs.class))
             .orElse(SwitchOplogs.NONE);
     return stored.map(map ->
         RestoreState.of(map)
             .flatMap(it -> it.detail(DETAIL).or(() -> it.detail(DETAIL_WITH_OPLOGS)))
-            .flatMap(it -> RestoreState.parse(it, InPlaceState.class))
+            .flatMap(it -> StoredJson.read(it, InPlaceState.class))
             .orElseThrow(
                 () -> new BlockedException(InPlaceReason.UNREADABLE.with(Json.name(map)))));
   }

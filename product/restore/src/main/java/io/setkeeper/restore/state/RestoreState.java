@@ -8,6 +8,7 @@ import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.remote.ShellWord;
+import io.setkeeper.remote.cluster.ConfigMapStore;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.remote.cluster.Ref;
 import io.setkeeper.remote.cluster.RuntimeTarget;
@@ -23,8 +24,6 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -68,10 +67,10 @@ public record RestoreState(
   /** The detail with the options that name another repository than a running deployment's own. */
   public static final String ORIGIN = "origin";
 
-  static final String FORMAT = "1";
+  static final ConfigMapStore<RestoreState> STORE =
+      new ConfigMapStore<>(RestoreState.class, "restore.json", Labels.RESTORE_STATE, "1");
 
   private static final String REHEARSE = "rehearse";
-  private static final String KEY = "restore.json";
 
   /** The kinds of restores. Their names are stored. */
   public enum Mode {
@@ -183,28 +182,13 @@ public record RestoreState(
   }
 
   public ObjectNode toConfigMap(String in) {
-    ObjectNode map = Meta.create("v1", Kind.CONFIG_MAP.kind(), in, ref().name());
-    Json.with(map, "metadata", "labels").put(Labels.RESTORE_STATE, FORMAT);
-    Json.with(map, "data").put(KEY, Json.MAPPER.writeValueAsString(this));
-    return marked(map);
+    return marked(STORE.configMap(refIn(in), this));
   }
 
   /** Parses a ConfigMap; empty if it is not a restore's, or is damaged. */
   public static Optional<RestoreState> of(JsonNode configMap) {
-    return parse(Json.text(configMap, "data", KEY), RestoreState.class)
+    return STORE
+        .parse(configMap)
         .filter(it -> !it.id.isEmpty() && it.ref().name().equals(Json.name(configMap)));
-  }
-
-  /** Parses a stored record, such as a detail; empty if it is damaged. */
-  public static <T> Optional<T> parse(String json, Class<T> type) {
-    try {
-      return Optional.ofNullable(
-          Json.MAPPER
-              .readerFor(type)
-              .with(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
-              .readValue(json));
-    } catch (JacksonException damaged) {
-      return Optional.empty();
-    }
   }
 }

@@ -1,6 +1,5 @@
 package io.setkeeper.restore.state;
 
-import io.setkeeper.core.keys.Labels;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.model.ApiException;
@@ -23,13 +22,12 @@ import tools.jackson.databind.node.ObjectNode;
  * its own.
  */
 public record RestoreStore(Kube kube) {
-  private static final String SELECTOR = Labels.RESTORE_STATE + "=" + RestoreState.FORMAT;
   private static final String STARTED = "started";
   private static final String FINISHED = "finished";
 
   /** The unfinished restores from or into a namespace, as far as the user may read them. */
   public List<RestoreState> in(String namespace) {
-    return Kube.ifAllowed(() -> kube.list(Kind.CONFIG_MAP, namespace, SELECTOR)).stream()
+    return Kube.ifAllowed(() -> RestoreState.STORE.list(kube, namespace)).stream()
         .flatMap(List::stream)
         .flatMap(map -> RestoreState.of(map).stream())
         .flatMap(seen -> Kube.ifAllowed(() -> reread(seen)).orElse(Optional.of(seen)).stream())
@@ -97,9 +95,7 @@ public record RestoreStore(Kube kube) {
   public void replace(Optional<ObjectNode> seen, RestoreState state, Map<String, String> data) {
     ObjectNode map = state.toConfigMap(state.namespace());
     data.forEach(Json.with(map, "data")::put);
-    seen.ifPresentOrElse(
-        it -> kube.patch(state.ref(), Kube.patchOf(it).set("data", map.path("data"))),
-        () -> kube.create(state.ref(), map));
+    RestoreState.STORE.save(kube, seen, map);
   }
 
   /**

@@ -7,12 +7,12 @@ import io.setkeeper.engine.FakeSet;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.json.StoredJson;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.remote.cluster.MongoSet;
 import io.setkeeper.restore.inplace.InPlaceState.Part;
 import io.setkeeper.restore.inplace.InPlaceState.Side;
-import io.setkeeper.restore.state.RestoreState;
 import io.setkeeper.testkit.kubernetes.ApiResponse;
 import io.setkeeper.testkit.kubernetes.FakeObjects;
 import io.setkeeper.testkit.kubernetes.StatefulSetController;
@@ -200,7 +200,7 @@ final class ModelCluster {
       case Write.Save(InPlaceState next) ->
           state =
               Optional.of(
-                  RestoreState.parse(Json.MAPPER.writeValueAsString(next), InPlaceState.class)
+                  StoredJson.read(Json.MAPPER.writeValueAsString(next), InPlaceState.class)
                       .orElseThrow());
       case Write.Forget() -> state = Optional.empty();
     }

@@ -5,9 +5,9 @@ import static io.setkeeper.restore.inplace.InPlaceState.Side.RESTORED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.StoredJson;
 import io.setkeeper.mongodb.UserSnapshot;
 import io.setkeeper.restore.inplace.SwitchUsers.Progress;
-import io.setkeeper.restore.state.RestoreState;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -75,11 +75,11 @@ class SwitchUsersTest {
         "since":"","progress":"ON_VOLUMES"}]}\
         """;
 
-    SwitchUsers users = RestoreState.parse(stored, SwitchUsers.class).orElseThrow();
+    SwitchUsers users = StoredJson.read(stored, SwitchUsers.class).orElseThrow();
 
     assertThat(users.due(PREVIOUS)).hasSize(1);
     assertThat(users.users(PREVIOUS, SET)).contains(users("a:1:m"));
-    assertThat(RestoreState.parse(Json.MAPPER.writeValueAsString(users), SwitchUsers.class))
+    assertThat(StoredJson.read(Json.MAPPER.writeValueAsString(users), SwitchUsers.class))
         .contains(users);
   }
 

@@ -19,6 +19,7 @@ class RestoreStateTest {
 
   private static Optional<RestoreState> read(String json) {
     ObjectNode map = Meta.create("v1", "ConfigMap", "mine", "setkeeper-restore-a1");
+    Json.with(map, "metadata", "labels").put("setkeeper.io/restore-state", "1");
     Json.with(map, "data").put("restore.json", json);
     return RestoreState.of(map);
   }
