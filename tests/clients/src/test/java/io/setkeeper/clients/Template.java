@@ -10,9 +10,12 @@ import java.util.regex.Pattern;
  * @param literals the text between its placeholders, without surrounding spaces
  */
 record Template(List<String> literals) {
-  /** {@code {name}} in a properties file, {@code {}} in a log call, or a format specifier. */
+  /**
+   * {@code {name}} in a properties file, {@code <name>} in a script, {@code {}} in a log call, or a
+   * format specifier.
+   */
   private static final Pattern PLACEHOLDER =
-      Pattern.compile("\\{\\w*}|%(\\d+\\$|<)?[-,+0]?\\d*(\\.\\d+)?[sdfx]");
+      Pattern.compile("\\{\\w*}|<\\w+>|%(\\d+\\$|<)?[-,+0]?\\d*(\\.\\d+)?[sdfx]");
 
   static Template parse(String text) {
     return new Template(
