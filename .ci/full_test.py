@@ -22,7 +22,7 @@ for class in PageIT RestoreIT 'SlowIT$Inner' SlowIT; do
   [ "$class" = "$BROKEN" ] && failures=1 failed=yes || failures=0
   echo "[INFO] Tests run: 1, Failures: $failures, Errors: 0, Skipped: 0, Time elapsed: 100.2 s -- in io.setkeeper.integration.$class"
 done
-[ -n "$failed" ] || echo '[INFO] BUILD SUCCESS'
+[ -n "$failed" ] || [ "$BROKEN" = maven ] || echo '[INFO] BUILD SUCCESS'
 '''
 PRINTING_STUB = '#!/bin/sh\nIFS="\t"\necho "${0##*/}\t$*"\n'
 
@@ -165,6 +165,10 @@ class ContinuationTest(Repository):
     def test_a_class_with_a_failed_nested_class_has_not_passed(self):
         self.classes(broken='SlowIT$Inner')
         self.assertEqual(self.classes(), (0, ['SlowIT']))
+
+    def test_after_a_failure_outside_the_classes_all_run_again(self):
+        self.assertEqual(self.classes(broken='maven'), (1, ALL))
+        self.assertEqual(self.classes(), (0, ALL))
 
     def test_a_part_that_was_stopped_after_its_last_class_passes(self):
         self.classes()
