@@ -89,6 +89,28 @@ class MaintenanceManifestsTest {
   }
 
   @Test
+  void aShardsFileAloneLosesItsPermissions() {
+    run("create shop --cert-manager --shards=1 -o").succeeded();
+    Path shard = directory.resolve("shop-shard-0.yaml");
+    assertThat(shard).content().contains("shop-shard-0-maintain");
+
+    InProcess.run("modernize", "--in-place", "--no-maintenance", shard.toString()).succeeded();
+
+    assertThat(shard).content().doesNotContain("shop-shard-0-maintain");
+  }
+
+  @Test
+  void aRuleForAnotherApiGroupIsCorrected() throws IOException {
+    run("create shop --cert-manager -o").succeeded();
+    JsonNode role = object("Role", "shop-maintain");
+    edit("maintenance.yaml", "apiGroups: \\[apps]", "apiGroups: [v1]");
+
+    run("modernize --in-place").succeeded();
+
+    assertThat(object("Role", "shop-maintain")).isEqualTo(role);
+  }
+
+  @Test
   void volumesCanBeDeletedOnlyWhileRebuildsAreEnabled() throws IOException {
     run("create shop --cert-manager -o").succeeded();
     edit(

@@ -51,8 +51,8 @@ public record LiveRestoreTest(Kube kube, Ref cronJob) {
         .filter(it -> it.name().equals(Json.text(backup, "name")))
         .forEach(it -> backup.setAll(it.tree().deepCopy().asObject().retain("image", "envFrom")));
     OwnedFields fields = RestoreTestFields.IMAGE_AND_SECRETS;
-    ObjectNode wanted = RestoreTestCronJob.of(patched);
-    if (!fields.compare(RestoreTestCronJob.of(statefulSet), wanted).changes()) {
+    ObjectNode wanted = RestoreTestCronJob.imageAndSecrets(patched);
+    if (!fields.compare(RestoreTestCronJob.imageAndSecrets(statefulSet), wanted).changes()) {
       return false;
     }
     Optional<ObjectNode> found = kube.find(cronJob);

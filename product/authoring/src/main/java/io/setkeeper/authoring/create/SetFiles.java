@@ -294,7 +294,8 @@ public record SetFiles(List<Source> manifests, String secrets, List<Diagnostic> 
 
     /** The one CronJob that maintains all parts. Each has its own Role for it. */
     private static Optional<Source> maintenance(MaintenanceCronJob cronJob) {
-      return DesiredObjects.objects(cronJob.desired())
+      return cronJob
+          .desired()
           .map(it -> ExplanatoryComments.sentences(it.why()) + it.yaml())
           .reduce((all, next) -> all + DIVIDER + next)
           .map(it -> new Source(MAINTENANCE, it));

@@ -30,7 +30,9 @@ final class RestoreTestJobCheck implements Check {
     }
     Stream.Builder<Diagnostic> found = Stream.builder();
     JsonNode wanted =
-        RestoreTestCronJob.container(RestoreTestCronJob.of(set.item().tree())).orElseThrow().tree();
+        RestoreTestCronJob.container(RestoreTestCronJob.imageAndSecrets(set.item().tree()))
+            .orElseThrow()
+            .tree();
     if (RestoreTestCronJob.container(cronJob.get().tree())
         .filter(it -> it.image().equals(Json.text(wanted, "image")))
         // A check sees only the sources that the files lack. It has the others' variables.

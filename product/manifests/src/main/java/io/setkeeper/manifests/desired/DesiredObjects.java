@@ -63,8 +63,10 @@ public record DesiredObjects(DeclaredSet set, Bundle bundle, ModernizeOptions op
         basic(),
         new UserPermissions(set, bundle).desired(),
         permissions.ofActiveTls(),
-        permissions.ofSnapshots(),
-        new MaintenancePermissions(set, bundle).desired());
+        // They allow much, so only a request adds them. The user's may be in other files.
+        permissions.ofSnapshots().map(it -> it.withIsCovered(options.snapshotClass().isEmpty())),
+        new MaintenancePermissions(set, bundle).desired(),
+        new MaintenanceCronJob(set, bundle, options).unwanted());
   }
 
   /** The CronJobs. In a sharded cluster, only the config servers have them. */

@@ -101,7 +101,7 @@ public record Grant(
     for (ObjectNode rule : Fields.objects(role, "rules")) {
       List<String> names = Fields.texts(rule, "resourceNames");
       for (String verb : Fields.texts(rule, "verbs")) {
-        for (String resource : Fields.texts(rule, "resources")) {
+        for (String resource : qualifiedResources(rule)) {
           String grant = verb + " " + resource;
           allowed.addAll(
               names.isEmpty()
@@ -111,5 +111,13 @@ public record Grant(
       }
     }
     return allowed;
+  }
+
+  private static List<String> qualifiedResources(JsonNode rule) {
+    return Fields.texts(rule, "apiGroups").stream()
+        .flatMap(group ->
+            Fields.texts(rule, "resources").stream()
+                .map(it -> group.isEmpty() ? it : it + "." + group))
+        .toList();
   }
 }

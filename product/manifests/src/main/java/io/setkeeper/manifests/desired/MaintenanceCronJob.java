@@ -44,15 +44,20 @@ public record MaintenanceCronJob(DeclaredSet set, Bundle bundle, ModernizeOption
         .withReservedFor(Optional.of("the maintenance of " + set.deploymentName()));
   }
 
-  /** The CronJob and its ServiceAccount, if the set has a schedule. */
-  public Stream<Desired> desired() {
-    if (options.maintenance().cronJob().equals(Optional.of(false))) {
-      return Stream.of(
-          new Desired.Absence(
-              it -> set.deploymentName().equals(Meta.labels(it.tree()).get(Labels.MAINTENANCE_OF)),
-              "removed; kubectl apply does not delete it from the cluster",
-              "requested with --no-maintenance"));
+  /** All objects of the maintenance, if the user has turned it off. */
+  Stream<Desired> unwanted() {
+    if (!options.maintenance().cronJob().equals(Optional.of(false))) {
+      return Stream.empty();
     }
+    return Stream.of(
+        new Desired.Absence(
+            it -> set.deploymentName().equals(Meta.labels(it.tree()).get(Labels.MAINTENANCE_OF)),
+            "removed; kubectl apply does not delete it from the cluster",
+            "requested with --no-maintenance"));
+  }
+
+  /** The CronJob and its ServiceAccount, if the set has a schedule. */
+  public Stream<DesiredObject> desired() {
     if (!isScheduled()) {
       return Stream.empty();
     }

@@ -23,7 +23,6 @@ import io.setkeeper.manifests.pod.EvictionAnnotations;
 import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.pod.ServiceAccountToken;
 import io.setkeeper.manifests.template.BackupDisk;
-import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.PodPaths;
 import io.setkeeper.manifests.template.PodTemplate;
@@ -67,10 +66,28 @@ public record RestoreTestCronJob(DeclaredSet set, Bundle bundle, ModernizeOption
   private static final Set<String> OWN_VARIABLES =
       Set.of("SETKEEPER_NAMESPACE", SidecarContract.BACKUP_OF, "SETKEEPER_BACKUP_PROGRAM");
 
-  /** The CronJob that a running StatefulSet with backups should have. */
-  public static ObjectNode of(JsonNode statefulSet) {
-    DesiredObjects all = DesiredObjects.of(statefulSet, ConfigMaps.NONE);
-    return new RestoreTestCronJob(all.set(), all.bundle(), all.options()).cronJob().tree();
+  /**
+   * The CronJob of a StatefulSet with backups, as far as its image and its Secrets go. These don't
+   * depend on mongod's options, which may be in a ConfigMap.
+   */
+  public static ObjectNode imageAndSecrets(JsonNode statefulSet) {
+    ObjectNode cronJob = Json.object();
+    PodEditor.of(Json.with(cronJob, "spec", "jobTemplate"))
+        .containers()
+        .add(backupOfFirstRepository(PodTemplate.of(statefulSet)));
+    return cronJob;
+  }
+
+  /** The backup container without the Secrets of the database and of a second repository. */
+  private static ObjectNode backupOfFirstRepository(PodTemplate pod) {
+    ObjectNode backup = pod.backup().orElseThrow().tree().deepCopy().asObject();
+    List<JsonNode> ofSidecar =
+        pod.sidecars().stream().flatMap(it -> it.tree().path("envFrom").valueStream()).toList();
+    new PodEditor.NamedList(backup, "envFrom")
+        .removeIf(
+            it -> Json.text(it, "prefix").equals(BackupSecrets.SECOND) || ofSidecar.contains(it))
+        .omitIfEmpty();
+    return backup;
   }
 
   /** Whether an object is such a CronJob or its PVC. */
@@ -309,16 +326,13 @@ public record RestoreTestCronJob(DeclaredSet set, Bundle bundle, ModernizeOption
   }
 
   private ObjectNode testContainer() {
-    ObjectNode backup = set.template().backup().orElseThrow().tree().deepCopy().asObject();
+    ObjectNode backup = backupOfFirstRepository(set.template());
     ObjectNode test = PodEditor.named(CONTAINER);
     test.setAll(backup.deepCopy().retain("image", "imagePullPolicy", "command"));
     test.putArray("args").add(RestoreTestSetting.COMMAND);
     test.put("terminationMessagePolicy", "FallbackToLogsOnError");
     test.setAll(backup.deepCopy().retain("workingDir", "env", "securityContext"));
     test.setAll(backup.deepCopy().retain("envFrom"));
-    new PodEditor.NamedList(test, "envFrom")
-        .removeIf(it -> Json.text(it, "prefix").equals(BackupSecrets.SECOND) || isOfSidecar(it))
-        .omitIfEmpty();
     PodEditor.env(test)
         .remove(SidecarContract.ACCESS::contains)
         .remove(it -> it.matches("(SETKEEPER|SECOND)_.*") && !OWN_VARIABLES.contains(it));
@@ -334,11 +348,6 @@ public record RestoreTestCronJob(DeclaredSet set, Bundle bundle, ModernizeOption
         .set(Container.of(backup).mounts())
         .remove(it -> ofMember.contains(it) || it.equals("backup-second-ca"));
     return test;
-  }
-
-  private boolean isOfSidecar(JsonNode source) {
-    return set.template().sidecars().stream()
-        .anyMatch(it -> it.tree().path("envFrom").valueStream().anyMatch(source::equals));
   }
 
   private static ObjectNode resources(String cpu, String request, String limit) {

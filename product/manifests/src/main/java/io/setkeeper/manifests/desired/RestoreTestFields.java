@@ -1,6 +1,7 @@
 package io.setkeeper.manifests.desired;
 
 import io.setkeeper.manifests.backup.SnapshotObjects;
+import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.DeclaredSet;
 import io.setkeeper.manifests.pod.BackupMemory;
@@ -17,6 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.core.JsonPointer;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The fields of a {@link RestoreTestCronJob} that follow the members. {@code modernize} updates all
@@ -32,7 +34,10 @@ public final class RestoreTestFields {
   public static final OwnedFields IMAGE_AND_SECRETS =
       ofContainer("mongod's image and the repository's Secrets", "image", "envFrom");
 
-  /** All that decides which repository it opens, and with which mongod. Its work volume stays. */
+  /**
+   * All that decides which repository it opens, and with which mongod. Its work volume, and what
+   * the user has added, stay.
+   */
   public static final OwnedFields ACCESS =
       new OwnedFields("the access to the repository", WHY, RestoreTestFields::copyAccess);
 
@@ -57,18 +62,24 @@ public final class RestoreTestFields {
 
   private static void copyAccess(Patch patch, JsonNode desired) {
     JsonNode existing = patch.original();
-    Optional<Container> present = RestoreTestCronJob.container(existing);
-    if (present.isEmpty() || access(existing).equals(access(desired))) {
+    if (RestoreTestCronJob.container(existing).isEmpty()
+        || access(existing).equals(access(desired))) {
       return;
     }
-    PodEditor pod = PodEditor.ofCopy(PodTemplate.ofSpec(desired.at(POD)));
-    JsonNode test = pod.pod().backup().orElseThrow().tree();
-    BackupDisk.workVolume(existing.at(POD), present.get().tree()).ifPresent(pod.volumes()::put);
-    PodEditor.env(test).remove(BackupDisk.LIMIT::equals);
-    present.get().env().stream()
-        .filter(it -> Json.text(it, "name").equals(BackupDisk.LIMIT))
-        .forEach(PodEditor.env(test)::add);
-    setInContainer(patch, test, "image", "env", "envFrom", PodPaths.MOUNTS);
+    Container wanted = RestoreTestCronJob.container(desired).orElseThrow();
+    PodEditor pod = PodEditor.ofCopy(PodTemplate.ofSpec(existing.at(POD)));
+    ObjectNode test = pod.pod().backup().orElseThrow().tree().asObject();
+    Optional<ObjectNode> work = BackupDisk.workVolume(desired.at(POD), wanted.tree());
+    Fields.objects(desired.at(POD), "volumes").stream()
+        .filter(it -> !work.equals(Optional.of(it)))
+        .forEach(pod.volumes()::put);
+    wanted.env().stream()
+        .filter(it -> !Json.text(it, "name").equals(BackupDisk.LIMIT))
+        .forEach(PodEditor.env(test)::put);
+    PodEditor.mounts(test).remove(wanted.volumeNames().toList()::contains);
+    wanted.mounts().forEach(PodEditor.mounts(test)::add);
+    setInContainer(patch, wanted.tree(), "image", "envFrom");
+    setInContainer(patch, test, "env", PodPaths.MOUNTS);
     patch.set(POD.appendProperty("volumes"), pod.volumes().items());
     patch.copy(POD.appendProperty("serviceAccountName"), desired);
   }

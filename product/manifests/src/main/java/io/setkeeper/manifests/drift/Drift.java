@@ -61,7 +61,7 @@ public record Drift(Aspect aspect, Item item, JsonNode live, Patch patch) {
     }
     OwnedFields fields =
         aspect == Aspect.VERSION ? RestoreTestFields.IMAGE : RestoreTestFields.SECRETS;
-    Patch patch = fields.compare(cronJob.tree(), RestoreTestCronJob.of(statefulSet));
+    Patch patch = fields.compare(cronJob.tree(), RestoreTestCronJob.imageAndSecrets(statefulSet));
     return Optional.of(new Drift(aspect, cronJob, statefulSet, patch));
   }
 

@@ -1,6 +1,7 @@
 package io.setkeeper.manifests.sharding;
 
 import io.setkeeper.core.sharding.ClusterRole;
+import io.setkeeper.manifests.backup.SnapshotObjects;
 import io.setkeeper.manifests.desired.DesiredObjects;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.model.KubernetesVersion;
@@ -51,6 +52,7 @@ public record PartFile(String name, String text) {
     PodTemplate pod = part.template(ConfigMaps.NONE);
     ModernizeOptions options =
         ModernizeOptions.unchanged(Json.namespace(statefulSet))
+            .withSnapshotClass(pod.backup().flatMap(it -> it.variable(SnapshotObjects.CLASS)))
             .withKubernetes(kubernetes)
             .withNetwork(new NetworkSettings(false, false, network.ports()))
             .withSpread(spread);

@@ -12,10 +12,13 @@ import io.setkeeper.manifests.json.Meta;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.ModernizeOptions;
+import io.setkeeper.manifests.pod.PodEditor;
 import io.setkeeper.manifests.template.BackupDisk;
+import io.setkeeper.manifests.template.Container;
 import io.setkeeper.manifests.template.PodTemplate;
 import io.setkeeper.manifests.text.ParsedFile;
 import io.setkeeper.manifests.text.Patch;
+import io.setkeeper.manifests.text.Yaml;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -174,6 +177,39 @@ class RestoreTestJobRuleTest {
     assertThat(patch.result().toString())
         .contains("claimName")
         .doesNotContain("db-backup-password");
+  }
+
+  @Test
+  void aCronJobThatAFormerSetHasLeftKeepsWhatTheUserHasAdded() {
+    JsonNode left = find(Runs.of(SET, Runs.backup()), "CronJob").orElseThrow();
+    JsonNode wanted = Json.parse(left.toString().replace("db-backup-password", "other"));
+    PodEditor pod = PodEditor.of(PodTemplate.ofSpec(RestoreTestCronJob.pod(left)));
+    pod.volumes().add(PodEditor.emptyDir("own"));
+    PodEditor.env(pod.containers().items().getFirst()).add(PodEditor.variable("HTTPS_PROXY", "a"));
+
+    assertThat(RestoreTestFields.ACCESS.compare(left, wanted).result().toString())
+        .contains("other", "\"own\"", "HTTPS_PROXY");
+  }
+
+  @Test
+  void itsImageIsKnownWithoutTheScriptThatStartsMongod() {
+    JsonNode statefulSet = Runs.statefulSet(Runs.of(SET, Runs.backup()));
+    ObjectNode mongod = PodTemplate.of(statefulSet).containers().getFirst().tree().asObject();
+    mongod.remove("args");
+    mongod.putArray("command").add("sh").add("-c").add("/scripts/start.sh");
+
+    assertThat(RestoreTestCronJob.container(RestoreTestCronJob.imageAndSecrets(statefulSet)))
+        .map(Container::image)
+        .contains("mongo:8.0");
+  }
+
+  @Test
+  void onlyARequestAddsThePermissionsForSnapshots() {
+    Result requested = Runs.of(SET, Runs.backup().withSnapshotClass(Optional.of("csi")));
+    String statefulSet = Yaml.block(Runs.statefulSet(requested));
+
+    assertThat(requested.files().getFirst().text()).contains("volumesnapshots");
+    assertThat(Runs.text(statefulSet)).doesNotContain("volumesnapshots");
   }
 
   @Test

@@ -51,7 +51,7 @@ record RestoredPart(Original original, RestoreManifests manifests, RestoreReques
     }
     Patch patch =
         RestoreTestFields.IMAGE_AND_SECRETS.compare(
-            other.object(), RestoreTestCronJob.of(statefulSet));
+            other.object(), RestoreTestCronJob.imageAndSecrets(statefulSet));
     return new Manifest(other.file(), other.ref(), patch.result().asObject());
   }
 
