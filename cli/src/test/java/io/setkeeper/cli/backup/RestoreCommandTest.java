@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.setkeeper.cli.Main;
 import io.setkeeper.remote.CommandException;
+import io.setkeeper.remote.Environment;
 import io.setkeeper.restore.state.RestoreState;
 import io.setkeeper.testkit.FakeApi;
 import java.io.IOException;
@@ -140,7 +141,15 @@ class RestoreCommandTest {
 
   @Test
   void whatIsNoTimeIsRefusedWithAnExample() {
-    assertThatThrownBy(() -> new RestoreOptions().request("yesterday", false, Optional.empty()))
+    RestoredSetOptions none =
+        new RestoredSetOptions(
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
+
+    assertThatThrownBy(() -> none.request("yesterday", false, new Environment(Map.of())))
         .isInstanceOf(CommandException.class)
         .hasMessageContainingAll("'yesterday' is not a time", "2026-12-17 14:03:07");
   }

@@ -94,7 +94,13 @@ class MaintenanceManifestsTest {
     Path shard = directory.resolve("shop-shard-0.yaml");
     assertThat(shard).content().contains("shop-shard-0-maintain");
 
-    InProcess.run("modernize", "--in-place", "--no-maintenance", shard.toString()).succeeded();
+    InProcess.run(
+            "modernize",
+            "--sidecar-image=setkeeper/keeper:1",
+            "--in-place",
+            "--no-maintenance",
+            shard.toString())
+        .succeeded();
 
     assertThat(shard).content().doesNotContain("shop-shard-0-maintain");
   }

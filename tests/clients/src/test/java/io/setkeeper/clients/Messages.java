@@ -41,7 +41,7 @@ record Messages(List<Template> templates) {
   /** The values in the documentation's examples that look like words. */
   private static final Pattern NAME =
       Pattern.compile(
-          "shop|prod|dr|orders|reports|app|billing|due|replicating|[a-c]|December|Thursday|[A-Z]+|[KMGT]iB");
+          "shop|prod|dr|orders|reports|app|billing|due|replicating|[a-cx]|December|Thursday|[A-Z]+|[KMGT]iB");
 
   private static final Pattern TABLE_ROW = Pattern.compile("\\S {2,}\\S");
 

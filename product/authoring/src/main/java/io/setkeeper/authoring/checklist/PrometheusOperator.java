@@ -86,12 +86,11 @@ public record PrometheusOperator(
   public Map<String, String> labels(String namespace) {
     Optional<JsonNode> prometheus =
         candidates().filter(it -> Json.namespace(it).equals(namespace)).findFirst();
-    if (prometheus.isEmpty()) {
-      return Map.of();
-    }
     Map<String, String> labels = new TreeMap<>();
-    labels.putAll(Fields.strings(prometheus.get(), "spec", "ruleSelector", "matchLabels"));
-    labels.putAll(Fields.strings(prometheus.get(), "spec", "podMonitorSelector", "matchLabels"));
+    if (prometheus.isPresent()) {
+      labels.putAll(Fields.strings(prometheus.get(), "spec", "ruleSelector", "matchLabels"));
+      labels.putAll(Fields.strings(prometheus.get(), "spec", "podMonitorSelector", "matchLabels"));
+    }
     return labels;
   }
 

@@ -14,7 +14,7 @@ import tools.jackson.databind.JsonNode;
 
 class ConditionProblemsTest {
   private static final String PROBE =
-      "livenessProbe: {exec: {command: [bash, -c, /restart-probe]}}";
+      "livenessProbe: {exec: {command: [bash, -c, /run/setkeeper/restart/pipe]}}";
 
   @Test
   void aStalledDiskIsNamedWithItsTimeAndWhatTheSidecarDoes() {
