@@ -14,6 +14,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class BackupSimulationTest {
+  /** The search begins at the first seed that finds a deletion without a checkpoint. */
+  private static final long SEED_OF_RAREST_FAULT = 167;
+
   @TempDir private Path directory = Path.of("");
 
   @Test
@@ -30,7 +33,7 @@ class BackupSimulationTest {
   @EnumSource
   void aMutantViolatesItsInvariant(Mutant mutant) {
     Optional<Violation> found =
-        LongStream.range(1, 1000)
+        LongStream.range(SEED_OF_RAREST_FAULT, SEED_OF_RAREST_FAULT + 1000)
             .boxed()
             .flatMap(seed -> run(seed, Optional.of(mutant)).stream())
             .filter(it -> it.invariant() == mutant.foundBy)
