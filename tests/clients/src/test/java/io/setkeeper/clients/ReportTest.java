@@ -65,9 +65,10 @@ class ReportTest {
         <testcase name="itRestores" classname="a.SetIT" time="0">
           <failure message="setkeeper restore: %s error: no primary"/>
         </testcase>
-        """;
+        """
+            .formatted("progress ".repeat(500));
 
-    assertThat(report(failed.formatted("progress ".repeat(500)), "").out())
+    assertThat(report(failed, "").out())
         .containsSubsequence("setkeeper restore: progress", "[...]", "progress error: no primary\n")
         .hasSizeLessThan(1_200);
   }
