@@ -56,7 +56,7 @@ public record LiveRestoreTest(Kube kube, Ref cronJob) {
       return false;
     }
     Optional<ObjectNode> found = kube.find(cronJob);
-    if (found.isEmpty()) {
+    if (found.flatMap(RestoreTestCronJob::container).isEmpty()) {
       return false;
     }
     kube.patch(cronJob, fields.compare(found.get(), wanted).forApiServer());
