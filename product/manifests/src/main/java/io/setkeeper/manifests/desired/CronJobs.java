@@ -70,7 +70,7 @@ public final class CronJobs {
       Json.with(pod, "affinity").set("nodeAffinity", ofMembers.deepCopy());
     }
     bundle
-        .find("ServiceAccount", new Permissions(set, bundle).account(), set.item())
+        .find("ServiceAccount", new Permissions(set, bundle).serviceAccountName(), set.item())
         .ifPresent(it -> pod.setAll(it.tree().deepCopy().asObject().retain("imagePullSecrets")));
     return pod.setAll(
         set.pod().deepCopy().asObject().retain("imagePullSecrets", "nodeSelector", "tolerations"));

@@ -63,7 +63,7 @@ public record MaintenanceCronJob(DeclaredSet set, Bundle bundle, ModernizeOption
     }
     DesiredObject account =
         new Permissions(set, bundle)
-            .account(
+            .serviceAccount(
                 name(),
                 "the CronJob's own identity, so that the database pods gain no permissions");
     return Stream.of(reserved(account, set), reserved(cronJob(), set));

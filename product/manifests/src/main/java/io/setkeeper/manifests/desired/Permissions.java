@@ -34,7 +34,7 @@ public record Permissions(DeclaredSet set, Bundle bundle) {
   private static final String LEASES = "coordination.k8s.io";
 
   /** The name of the pods' ServiceAccount. */
-  String account() {
+  String serviceAccountName() {
     return set.account().orElseGet(set::addedName);
   }
 
@@ -43,9 +43,12 @@ public record Permissions(DeclaredSet set, Bundle bundle) {
         RelatedObjects.of("RoleBinding", set, bundle)
             .anyMatch(it -> Json.text(it.tree(), "roleRef", "name").equals(set.addedName()));
     return Stream.of(
-        account(account(), "the identity of the pods"),
+        serviceAccount(serviceAccountName(), "the identity of the pods"),
         sidecarRole(),
-        binding(set.addedName(), account(), "it grants the Role to the pods' ServiceAccount")
+        binding(
+                set.addedName(),
+                serviceAccountName(),
+                "it grants the Role to the pods' ServiceAccount")
             .withIsCovered(isBound));
   }
 
@@ -107,7 +110,7 @@ public record Permissions(DeclaredSet set, Bundle bundle) {
     Json.with(secret, "metadata", "annotations").put(WellKnownKeys.RELOADER_IGNORE, "true");
     return Stream.of(
             role(name, () -> grants, why),
-            binding(name, account(), why),
+            binding(name, serviceAccountName(), why),
             DesiredObject.of(secret, () -> "type: Opaque\n", why))
         .map(it -> it.labelled(Labels.ACTIVE_TLS_FOR, set.name()));
   }
@@ -132,12 +135,12 @@ public record Permissions(DeclaredSet set, Bundle bundle) {
             Grant.named(SNAPSHOTS, "volumesnapshots", List.of(name), "get, delete"),
             Grant.named("", "persistentvolumeclaims, pods", List.of(name), "get, delete"),
             Grant.named("", "pods/log", List.of(name), "get"));
-    return Stream.of(role(name, () -> grants, why), binding(name, account(), why))
+    return Stream.of(role(name, () -> grants, why), binding(name, serviceAccountName(), why))
         .map(it -> it.withDetail("so that the pods' ServiceAccount may create pods"))
         .map(it -> it.labelled(Labels.SNAPSHOT_OF, set.name()));
   }
 
-  DesiredObject account(String name, String why) {
+  DesiredObject serviceAccount(String name, String why) {
     return DesiredObject.of(DesiredObject.head("v1", "ServiceAccount", name, set), () -> "", why);
   }
 

@@ -46,7 +46,7 @@ public record UserPermissions(DeclaredSet set, Bundle bundle) {
                           "names the Secrets of the declared users and roles", WHY))));
     }
     if (!declared.declarations().isEmpty()) {
-      objects.add(permissions.binding(name, permissions.account(), WHY));
+      objects.add(permissions.binding(name, permissions.serviceAccountName(), WHY));
     }
     declared.connections().forEach(it -> objects.add(connectionSecret(it)));
     return objects.stream().map(it -> it.labelled(Labels.USERS_OF, set.name()));
