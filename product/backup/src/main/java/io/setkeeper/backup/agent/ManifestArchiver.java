@@ -7,6 +7,7 @@ import io.setkeeper.backup.mongod.StorageOptions;
 import io.setkeeper.backup.mongod.Versions;
 import io.setkeeper.backup.task.Interruption;
 import io.setkeeper.core.state.MongoVersion;
+import io.setkeeper.core.state.Sha256;
 import io.setkeeper.mongodb.backup.SidecarPaths;
 import io.setkeeper.mongodb.tls.CertificateText;
 import io.setkeeper.repository.BackupFailure;
@@ -19,15 +20,11 @@ import io.setkeeper.repository.restic.Inventory;
 import io.setkeeper.repository.restic.Repository;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -265,16 +262,8 @@ final class ManifestArchiver {
 
     /** A short text that differs if the content or the release does. */
     static String digest(String content, Optional<MongoVersion> release) {
-      try {
-        byte[] all =
-            MessageDigest.getInstance("SHA-256")
-                .digest(
-                    (content + release.map(MongoVersion::toString).orElse(""))
-                        .getBytes(StandardCharsets.UTF_8));
-        return HexFormat.of().formatHex(all, 0, DIGEST_BYTES);
-      } catch (NoSuchAlgorithmException e) {
-        throw new IllegalStateException(e);
-      }
+      return Sha256.of(content + release.map(MongoVersion::toString).orElse(""))
+          .substring(0, 2 * DIGEST_BYTES);
     }
   }
 }

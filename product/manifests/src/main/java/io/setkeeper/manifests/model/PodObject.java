@@ -4,6 +4,7 @@ import io.setkeeper.core.keys.WellKnownKeys;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.json.StatusConditions;
 import io.setkeeper.manifests.template.ConfigMaps;
 import io.setkeeper.manifests.template.PodTemplate;
 import java.time.Duration;
@@ -87,9 +88,7 @@ public record PodObject(JsonNode tree) {
 
   /** The condition of this type, if its status is True. */
   public Optional<ObjectNode> condition(String type) {
-    return Fields.objects(tree, "status", "conditions").stream()
-        .filter(it -> Json.text(it, "type").equals(type) && Json.text(it, "status").equals("True"))
-        .findFirst();
+    return StatusConditions.find(tree, type, "True");
   }
 
   /** Whether the pod is Ready. A terminating pod may still be. */

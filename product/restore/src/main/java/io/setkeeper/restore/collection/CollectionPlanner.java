@@ -5,6 +5,7 @@ import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.engine.BlockedException;
 import io.setkeeper.engine.OperationGuard;
 import io.setkeeper.engine.Plan;
+import io.setkeeper.manifests.json.Pvcs;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.template.Container;
 import io.setkeeper.mongodb.backup.Topology;
@@ -20,7 +21,6 @@ import io.setkeeper.restore.common.RestoreReason;
 import io.setkeeper.restore.common.RestoreSource;
 import io.setkeeper.restore.common.RestoreTarget;
 import io.setkeeper.restore.common.TargetTime;
-import io.setkeeper.restore.common.VolumeSizes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -89,7 +89,7 @@ record CollectionPlanner(
                 .findFirst()
                 .orElseGet(sets::getLast);
         withData = Original.read(deployment.kube(), model);
-        shardBytes += VolumeSizes.size(WorkerManifests.dataPvc(withData)).bytes();
+        shardBytes += Pvcs.requested(WorkerManifests.dataPvc(withData)).bytes();
       }
     }
     MongoSet servers = deployment.servers();

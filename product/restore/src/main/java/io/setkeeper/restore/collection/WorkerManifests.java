@@ -7,6 +7,7 @@ import io.setkeeper.manifests.backup.SnapshotObjects;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.json.Pvcs;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.Kind;
 import io.setkeeper.manifests.model.StatefulSetObject;
@@ -23,7 +24,6 @@ import io.setkeeper.restore.common.RestorePoint;
 import io.setkeeper.restore.common.RestoreReason;
 import io.setkeeper.restore.common.RestoreResources;
 import io.setkeeper.restore.common.RestoringContainer;
-import io.setkeeper.restore.common.VolumeSizes;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -182,7 +182,7 @@ record WorkerManifests(
               .restore()
               .storage()
               .map(Quantity::text)
-              .orElseGet(() -> quantity(VolumeSizes.size(template).bytes() + shardBytes));
+              .orElseGet(() -> quantity(Pvcs.requested(template).bytes() + shardBytes));
       spec.putObject("resources").putObject("requests").put("storage", size);
     }
     return pvc.set("spec", spec);

@@ -4,6 +4,7 @@ import io.setkeeper.core.plan.StepReason;
 import io.setkeeper.engine.StepResult;
 import io.setkeeper.manifests.json.Fields;
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.StatusConditions;
 import io.setkeeper.manifests.model.PodObject;
 import io.setkeeper.repository.RestoreFailure;
 import io.setkeeper.repository.RestoreProtocol;
@@ -62,10 +63,7 @@ public record RestoringPod(JsonNode pod) {
   private boolean isEvicted() {
     return Json.terminating(pod)
         || (Json.text(pod, "status", "phase").equals("Failed") && Json.has(pod, "status", "reason"))
-        || Fields.objects(pod, "status", "conditions").stream()
-            .anyMatch(it ->
-                Json.text(it, "type").equals("DisruptionTarget")
-                    && Json.text(it, "status").equals("True"));
+        || StatusConditions.has(pod, "DisruptionTarget", "True");
   }
 
   /** A pod that exceeds its own limit of ephemeral storage would be evicted at every attempt. */
@@ -225,11 +223,8 @@ public record RestoringPod(JsonNode pod) {
 
   /** Why no node has the pod, such as a PVC that is pending; empty if one has it. */
   public Optional<StepReason> unscheduled() {
-    return Fields.objects(pod, "status", "conditions").stream()
-        .filter(condition -> Json.text(condition, "type").equals("PodScheduled"))
-        .filter(condition -> Json.text(condition, "status").equals("False"))
-        .map(condition -> RestoreReason.UNSCHEDULED.with(Json.text(condition, "message")))
-        .findFirst();
+    return StatusConditions.find(pod, "PodScheduled", "False")
+        .map(condition -> RestoreReason.UNSCHEDULED.with(Json.text(condition, "message")));
   }
 
   /** Whether the pod fits on no node, or was not created, as when it exceeds a quota. */

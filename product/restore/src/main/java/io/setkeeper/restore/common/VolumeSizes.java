@@ -1,6 +1,7 @@
 package io.setkeeper.restore.common;
 
 import io.setkeeper.manifests.json.Json;
+import io.setkeeper.manifests.json.Pvcs;
 import io.setkeeper.manifests.json.Quantity;
 import io.setkeeper.manifests.model.ExpandedStorage;
 import io.setkeeper.manifests.model.StatefulSetObject;
@@ -45,8 +46,8 @@ public record VolumeSizes(ObjectNode statefulSet) {
     for (ObjectNode template : templates()) {
       for (JsonNode pvc : pvcs) {
         if (belongTogether.test(Json.name(template), Json.name(pvc))
-            && size(pvc).compareTo(size(template)) > 0) {
-          put(template, size(pvc));
+            && Pvcs.requested(pvc).compareTo(Pvcs.requested(template)) > 0) {
+          put(template, Pvcs.requested(pvc));
         }
       }
     }
@@ -54,12 +55,6 @@ public record VolumeSizes(ObjectNode statefulSet) {
 
   private List<ObjectNode> templates() {
     return new StatefulSetObject(statefulSet).claimTemplates();
-  }
-
-  /** The size that a PVC or its template requests. */
-  public static Quantity size(JsonNode pvc) {
-    return Quantity.parse(Json.text(pvc, "spec", "resources", "requests", "storage"))
-        .orElse(Quantity.NONE);
   }
 
   private static void put(ObjectNode template, Quantity size) {

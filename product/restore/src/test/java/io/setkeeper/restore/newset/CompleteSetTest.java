@@ -17,6 +17,7 @@ import io.setkeeper.manifests.check.Scope;
 import io.setkeeper.manifests.desired.DesiredObjects;
 import io.setkeeper.manifests.json.Json;
 import io.setkeeper.manifests.json.Meta;
+import io.setkeeper.manifests.json.Pvcs;
 import io.setkeeper.manifests.live.ServerFields;
 import io.setkeeper.manifests.model.Bundle;
 import io.setkeeper.manifests.model.ExpandedStorage;
@@ -52,7 +53,6 @@ import io.setkeeper.restore.common.RestorePoint;
 import io.setkeeper.restore.common.RestoreRequest;
 import io.setkeeper.restore.common.RestoreRequest.BackupMode;
 import io.setkeeper.restore.common.RestoreSource;
-import io.setkeeper.restore.common.VolumeSizes;
 import io.setkeeper.restore.repository.LostSet;
 import io.setkeeper.restore.repository.Overrides;
 import io.setkeeper.restore.repository.RepositorySecret;
@@ -142,7 +142,7 @@ class CompleteSetTest {
     assertThat(Meta.annotation(statefulSet, ExpandedStorage.KEY)).isEqualTo("data=3Ti");
     assertThat(restored)
         .filteredOn(it -> Meta.kind(it).equals("PersistentVolumeClaim"))
-        .map(it -> Json.name(it) + " " + VolumeSizes.size(it))
+        .map(it -> Json.name(it) + " " + Pvcs.requested(it))
         .containsExactly("data-shop-0 3Ti", "data-shop-1 3Ti", "data-shop-2 3Ti");
     fixture.store("prod", restored);
     assertThat(RestoredFiles.of(kube, List.of(MongoSet.of(statefulSet).orElseThrow())).manifests())

@@ -44,7 +44,7 @@ public record InitialSync(StoredData data, SeedForecast seed) {
 
   /** The size of the largest of some claim templates. */
   public static Quantity largest(List<? extends JsonNode> templates) {
-    return templates.stream().map(Pvcs::requested).max(Quantity::compareTo).orElse(Quantity.NONE);
+    return Pvcs.largestRequest(templates).orElse(Quantity.NONE);
   }
 
   /** What keeps a member from getting its data onto a volume of this size. */
