@@ -66,7 +66,8 @@ part() {
     seeds-fixed)
       ./setkeeper simulate --seeds $((20000 - fixed_seeds)) --seed $((fixed_seeds + 1)) &&
         ./setkeeper simulate --standby --seeds 20000 --seed 1 &&
-        ./setkeeper simulate --spread --seeds 5000 --seed 1
+        ./setkeeper simulate --spread --seeds 5000 --seed 1 &&
+        ./setkeeper simulate --mutants
       ;;
     seeds-new) ./setkeeper simulate --minutes 30 --seed $(($(first_new_seed) + new_seeds)) ;;
     seeds-properties) properties ;;

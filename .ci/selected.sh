@@ -14,7 +14,9 @@ check_and_simulate() {
   local modules
   IFS=, read -ra modules <<<"${selected[check]}"
   stage when_idle .ci/check "${modules[@]}"
-  ! has simulator || stage simulate
+  has simulator || return 0
+  stage simulate
+  stage when_idle ./setkeeper simulate --mutants
 }
 
 if has everything; then

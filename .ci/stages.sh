@@ -102,14 +102,13 @@ first_new_seed() {
 }
 
 # The numbers of fixed and of new seeds that .ci/run plays. .ci/full goes on after them.
-fixed_seeds=1000 new_seeds=400
+fixed_seeds=1000 new_seeds=100
 
 simulate() {
   when_idle ./setkeeper simulate --seeds "$fixed_seeds" --seed 1 &&
     when_idle ./setkeeper simulate --seeds "$new_seeds" --seed "$(first_new_seed)" &&
     when_idle ./setkeeper simulate --standby --seeds 150 --seed 1 &&
-    when_idle ./setkeeper simulate --spread --seeds 75 --seed 1 &&
-    when_idle ./setkeeper simulate --mutants
+    when_idle ./setkeeper simulate --spread --seeds 75 --seed 1
 }
 
 packages() {

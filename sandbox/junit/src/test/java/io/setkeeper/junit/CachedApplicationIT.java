@@ -10,6 +10,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.bson.Document;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.condition.DisabledIfEnvironmentVariable;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.condition.DisabledIfEnvironmentVariable;
     named = "SETKEEPER_MONGOD",
     matches = "standin",
     disabledReason = "needs a real mongod: -Dintegration.mongod=PATH")
+@Tag("long")
 class CachedApplicationIT {
   private static final AtomicBoolean STARTED = new AtomicBoolean();
 

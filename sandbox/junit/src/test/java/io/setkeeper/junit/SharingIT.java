@@ -8,9 +8,11 @@ import java.util.HashSet;
 import java.util.Set;
 import org.bson.Document;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two classes that ask for the same replica set, whichever of them comes first. */
+@Tag("long")
 class SharingIT {
   private static final Set<String> SEEN = new HashSet<>();
 

@@ -25,6 +25,7 @@ class ReadmeIT {
   private static final String VERIFY = "mvn verify";
 
   @Test
+  @Tag("long")
   @Needs({Need.MONGOD, Need.RESTIC, Need.MONGOSH})
   void theReadmesDropIsUndoneByThePrintedCommand(@TempDir Path directory) throws IOException {
     List<String> commands = Readme.named("README.md").commands();
@@ -34,7 +35,6 @@ class ReadmeIT {
   }
 
   @Test
-  @Tag("long")
   void theCommandsOfTheQuickstartWork(@TempDir Path directory) throws IOException {
     type(Readme.named("docs/start/quickstart.md").commands(), directory);
   }

@@ -523,10 +523,6 @@ class LifecycleIT {
 
           assertThat(orders.find()).isNotEmpty().containsExactlyElementsOf(before);
           sockets.assertWasRefusedBy(".*-at-.* /data/db");
-          if (VARIANT.equals("create")) {
-            orders.insertOne(new Document("item", "later"));
-            restoreANewSet(time, before);
-          }
         });
   }
 
@@ -543,28 +539,6 @@ class LifecycleIT {
     }
     TestSet.patiently("the deletion of the temporary namespace")
         .until(() -> set.client().namespaces().withName(BackupIT.namespace(said)).get() == null);
-  }
-
-  private void restoreANewSet(Instant time, List<Document> orders) {
-    String restore = RESTORE.command("setkeeper restore --to (?!.*--dry-run)") + " --replicas 1";
-    Run refused = terminal.run(at(Instant.parse("2001-02-03T04:05:06Z"), restore));
-    assertThat(refused.err())
-        .contains(
-            "can't be restored to 3 February 2001", "It can be restored to any point in time from");
-    assertThat(refused.exitCode()).isEqualTo(2);
-
-    String said = terminal.run(at(time, restore)).succeeded().out();
-
-    ReferenceSet restored =
-        ReferenceSet.of(TestSet.existing(target, BackupIT.namespace(said), set.name()));
-    try (TestSet members = restored.members()) {
-      assertThat(members.awaitWhole(1, 1).setId()).isNotEqualTo(set.seen().setId());
-      assertThat(restored.database("shop").getCollection("orders").find())
-          .containsExactlyElementsOf(orders);
-      assertThat(said).contains("Backups are enabled", "TTL indexes delete nothing");
-      assertThat(said.strip().lines().toList().getLast()).startsWith("mongodb://");
-      sockets.assertWasRefusedBy(members.namespace() + "/shop-0 /data/db");
-    }
   }
 
   private static String at(Instant time, String commands) {

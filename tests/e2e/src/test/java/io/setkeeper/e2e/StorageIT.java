@@ -215,6 +215,7 @@ class StorageIT {
 
   @Test
   @Order(4)
+  @Tag("long")
   void maintainRebuildsAMemberWhoseFilesAreDamaged() throws IOException {
     String pod = set.primary().equals("shop-2") ? "shop-1" : "shop-2";
     String volume = new Volumes(set).pvc(pod).getMetadata().getUid();

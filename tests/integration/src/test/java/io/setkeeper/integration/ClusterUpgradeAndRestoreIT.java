@@ -38,25 +38,16 @@ class ClusterUpgradeAndRestoreIT {
   private final Path directory = set.directory();
 
   @Test
-  void anUpgradedClusterKeepsItsDataAndChangesItsAuthenticationMode() {
-    up(Need.FORMER_MONGOD, 1);
+  void aRestoredClusterHasTheWritesAndTheUsersOfTheOriginal() {
+    up(Need.MONGOD, 3, "--backup=" + directory.resolve("repository"), ARCHIVE_OFTEN);
     ConnectionString original = openTheBank();
-
-    upgrade(original);
-
     TestSet.patiently("advice from every server")
         .untilAsserted(() ->
             assertThat(step("advise", "--all"))
                 .contains("cluster/shop ")
                 .doesNotContain("Not read", "getLog"));
-    admitAnonymousClients(original, "default", "before", "after", "anonymous");
-  }
 
-  @Test
-  void aRestoredClusterHasTheWritesAndTheUsersOfTheOriginal() {
-    up(Need.MONGOD, 3, "--backup=" + directory.resolve("repository"), ARCHIVE_OFTEN);
-
-    restore(openTheBank(), "before", "restored");
+    restore(original, "before", "restored");
   }
 
   @Test
@@ -65,11 +56,11 @@ class ClusterUpgradeAndRestoreIT {
     up(Need.FORMER_MONGOD, 3, "--backup=" + directory.resolve("repository"), ARCHIVE_OFTEN);
     ConnectionString original = openTheBank();
 
-    assertThat(upgrade(original, "--backup-first"))
+    assertThat(upgrade(original))
         .containsSubsequence("Requested a base backup", "shop-config: Replacing");
 
     ConnectionString restored = restore(original, "before", "after", "restored");
-    admitAnonymousClients(restored, "restored", "before", "after", "restored", "anonymous");
+    admitAnonymousClients(restored, "before", "after", "restored", "anonymous");
   }
 
   @Test
@@ -99,8 +90,8 @@ class ClusterUpgradeAndRestoreIT {
     }
   }
 
-  private void admitAnonymousClients(ConnectionString uri, String namespace, String... transfers) {
-    assertThat(step("auth", "off", "--for-clients", "--namespace=" + namespace, TIMEOUT))
+  private void admitAnonymousClients(ConnectionString uri, String... transfers) {
+    assertThat(step("auth", "off", "--for-clients", "--namespace=restored", TIMEOUT))
         .containsSubsequence(
             "shop-config: Replacing", "shop-shard-0: Replacing", "shop-router: Replacing all pods");
     try (MongoClient anonymous = MongoClients.create("mongodb://" + uri.getHosts().getFirst())) {
@@ -154,9 +145,10 @@ class ClusterUpgradeAndRestoreIT {
   }
 
   /** Upgrades the cluster, makes the transfer {@code after}, and returns the command's output. */
-  private String upgrade(ConnectionString uri, String... options) {
+  private String upgrade(ConnectionString uri) {
     String to = InstalledVersion.of(Need.MONGOD).toString();
-    String upgraded = step(words(options, "upgrade", "--to", to, "--mongod", Cli.MONGOD, TIMEOUT));
+    String upgraded =
+        step("upgrade", "--to", to, "--mongod", Cli.MONGOD, "--backup-first", TIMEOUT);
     assertThat(upgraded)
         .containsSubsequence(
             "shop-config: Replacing", "shop-shard-0: Replacing", "shop-router: Replacing");

@@ -247,6 +247,9 @@ class SingleMemberIT {
   @Test
   @Order(6)
   void authenticationIsDisabledAndAClientWritesWithoutCredentials() {
+    setkeeper.ok("auth", "off", "--for-clients", "--accept-double-writes");
+    assertThat(mongodCommand()).contains("--keyFile", "--transitionToAuth");
+
     setkeeper.ok("auth", "off", "--accept-double-writes");
 
     var _ = set.orders().add("anonymous");

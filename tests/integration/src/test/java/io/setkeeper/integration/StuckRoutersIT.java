@@ -37,6 +37,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * node, no connection is closed.
  */
 @Needs(Need.MONGOD)
+@Tag("long")
 class StuckRoutersIT {
   private static final String SHARD = "shop-shard-0";
   private static final String CONFIG = "shop-config";
@@ -70,7 +71,6 @@ class StuckRoutersIT {
   }
 
   @Test
-  @Tag("long")
   void aNewCoordinatorRestartsTheOnlyRouterThatIsLeft() throws IOException {
     try (Writer writer = Writer.start(throughTheLastRouter(up()), "last")) {
       freeze(primaryOf(SHARD), primaryOf(CONFIG), "shop-router-0");
@@ -80,7 +80,6 @@ class StuckRoutersIT {
 
   /** Not for MongoDB 8.3, whose reload can time out before the restart. */
   @Test
-  @Tag("long")
   void writesThatWaitForTheShardListOfAFrozenConfigServerAreRetried() throws IOException {
     String uri = throughTheLastRouter(up());
     String secondary = CONFIG + (primaryOf(CONFIG).endsWith("-0") ? "-1" : "-0");
@@ -123,7 +122,6 @@ class StuckRoutersIT {
   }
 
   @Test
-  @Tag("long")
   @Needs(Need.KUBECTL)
   void inAPausedClusterThePrintedCommandRestartsTheRouter() throws IOException {
     try (Writer writer = Writer.start(throughTheLastRouter(up()), "last")) {

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The backups of a lost replica set, after a new one has begun to write to the repository. */
 @Needs({Need.MONGOD, Need.RESTIC})
 @Timeout(300)
+@Tag("long")
 class EarlierSetIT {
   private static final String NEW = "6c11ee4c1e690628ad44c000";
   @TempDir private Path directory = Path.of("");
