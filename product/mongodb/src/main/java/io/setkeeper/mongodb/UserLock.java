@@ -66,11 +66,26 @@ public record UserLock(BiFunction<String, BsonDocument, BsonDocument> mongod) {
 
   /** Reads the documents of all users. */
   public List<BsonDocument> users() {
+    return documents("system.users");
+  }
+
+  /** Reads the documents of all user-defined roles. */
+  public List<BsonDocument> roles() {
+    return documents("system.roles");
+  }
+
+  /** Reads what the users and the roles are granted. */
+  public Grants grants() {
+    return Grants.of(users(), roles());
+  }
+
+  private List<BsonDocument> documents(String collection) {
     List<BsonDocument> all = new ArrayList<>();
     while (true) {
       BsonDocument find =
           BsonDocument.parse(
-              "{find: 'system.users', sort: {_id: 1}, batchSize: 100000, singleBatch: true, readConcern: {level: 'local'}}");
+              "{find: '%s', sort: {_id: 1}, batchSize: 100000, singleBatch: true, readConcern: {level: 'local'}}"
+                  .formatted(collection));
       if (!all.isEmpty()) {
         BsonDocument later = new BsonDocument("$gt", all.getLast().get("_id"));
         find.append("filter", new BsonDocument("_id", later));
@@ -176,9 +191,9 @@ public record UserLock(BiFunction<String, BsonDocument, BsonDocument> mongod) {
         .formatted(
             secret
                 .map(it ->
-                    "If Secret %s still declares it, it gets that password. To admit it otherwise"
+                    "If Secret %s still declares it, it gets that password. To admit it otherwise, with its earlier roles"
                         .formatted(printable(it)))
-                .orElse("To admit it again"),
+                .orElse("To admit it again with its earlier roles"),
             call,
             admit);
   }

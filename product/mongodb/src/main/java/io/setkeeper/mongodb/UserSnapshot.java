@@ -6,30 +6,34 @@ import io.setkeeper.mongodb.connection.Credentials;
 import io.setkeeper.mongodb.connection.Replies;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
-import java.util.stream.Collectors;
+import java.util.regex.Pattern;
 import org.bson.BsonBinary;
 import org.bson.BsonDocument;
 import org.bson.BsonString;
 
 /**
- * The users of a running replica set, as far as needed to see who has been dropped or has got
- * another password. It has no secret: a password is represented by a hash of its salt, which mongod
- * tells every client, and chooses again for each password.
+ * The users of a running replica set, as far as needed to see who has been dropped, has got another
+ * password, or has lost a role. It has no secret: a password is represented by a hash of its salt,
+ * which mongod tells every client, and chooses again for each password.
  *
  * @param set the {@code replicaSetId}
  * @param at an entry that the member had applied
  * @param users by their {@link #key}
  */
-public record UserSnapshot(String set, OpTime at, Map<String, User> users) {
+public record UserSnapshot(String set, OpTime at, Map<String, User> users, Grants grants) {
   /** The password of a user with a {@link UserLock}. */
   public static final String LOCKED = "locked";
+
+  private static final Pattern SEPARATOR = Pattern.compile("[:=,]");
 
   /**
    * A user.
@@ -46,20 +50,25 @@ public record UserSnapshot(String set, OpTime at, Map<String, User> users) {
   static UserSnapshot read(Commands mongod) {
     BsonDocument config = mongod.ask("replSetGetConfig").getDocument("config");
     BsonDocument lastWrite = Replies.section(mongod.ask("hello"), "lastWrite");
+    UserLock documents = new UserLock(mongod::ask);
     return of(
         config.getDocument("settings").getObjectId("replicaSetId").getValue().toHexString(),
         Replies.document(lastWrite, "opTime").map(Replies::opTime).orElse(OpTime.NONE),
-        new UserLock(mongod::ask).users());
+        documents.users(),
+        documents.roles());
   }
 
-  /** The snapshot of these documents of {@code admin.system.users}. */
-  public static UserSnapshot of(String set, OpTime at, List<BsonDocument> documents) {
+  /**
+   * The snapshot of these documents of {@code admin.system.users} and {@code admin.system.roles}.
+   */
+  public static UserSnapshot of(
+      String set, OpTime at, List<BsonDocument> documents, List<BsonDocument> roles) {
     Map<String, User> users = new TreeMap<>();
     for (BsonDocument user : documents) {
       String password = passwords(user).stream().findFirst().orElse("none");
       users.put(key(user), new User(password, isManaged(user)));
     }
-    return new UserSnapshot(set, at, users);
+    return new UserSnapshot(set, at, users, Grants.of(documents, roles));
   }
 
   /** See {@link User#isManaged}. */
@@ -107,37 +116,41 @@ public record UserSnapshot(String set, OpTime at, Map<String, User> users) {
     });
   }
 
-  private static String hash(String text) {
+  static String hash(String text) {
     UUID hash = UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8));
     return Long.toUnsignedString(hash.getLeastSignificantBits() & 0xFFFF_FFFF_FFFFL, 36);
   }
 
   /** The text that {@link #parse} reads. */
   public String text() {
-    return "1 %s %d %d %d".formatted(set, at.term(), at.seconds(), at.increment())
-        + users.entrySet().stream()
-            .map(it ->
-                " %s:%s%s"
-                    .formatted(
-                        it.getKey(),
-                        it.getValue().password(),
-                        it.getValue().isManaged() ? ":m" : ""))
-            .collect(Collectors.joining());
+    StringJoiner words = new StringJoiner(" ");
+    words.add("2 %s %d %d %d".formatted(set, at.term(), at.seconds(), at.increment()));
+    users.forEach((key, it) -> words.add(key + ":" + it.password() + (it.isManaged() ? ":m" : "")));
+    grants.lists().forEach((key, list) -> words.add(key + "=" + String.join(",", list)));
+    return words.toString();
   }
 
-  /** Parses a snapshot; empty for a text of another format. */
+  /** Parses a snapshot; empty for a text of another format. Format 1 has no grants. */
   public static Optional<UserSnapshot> parse(String text) {
-    String[] words = text.split(" ", -1);
-    if (!words[0].equals("1")) {
+    List<String> words = List.of(text.split(" ", -1));
+    if (!List.of("1", "2").contains(words.getFirst())) {
       return Optional.empty();
     }
     Map<String, User> users = new TreeMap<>();
-    Arrays.stream(words)
-        .skip(5)
-        .map(it -> it.split(":", -1))
-        .forEach(it -> users.put(it[0], new User(it[1], it.length > 2)));
+    Map<String, Set<String>> lists = new TreeMap<>();
+    for (String word : words.subList(5, words.size())) {
+      List<String> parts = SEPARATOR.splitAsStream(word).toList();
+      if (word.contains("=")) {
+        lists.put(parts.getFirst(), new TreeSet<>(parts.subList(1, parts.size())));
+      } else {
+        users.put(parts.getFirst(), new User(parts.get(1), parts.size() > 2));
+      }
+    }
     OpTime at =
-        new OpTime(Long.parseLong(words[2]), Long.parseLong(words[3]), Long.parseLong(words[4]));
-    return Optional.of(new UserSnapshot(words[1], at, users));
+        new OpTime(
+            Long.parseLong(words.get(2)),
+            Long.parseLong(words.get(3)),
+            Long.parseLong(words.get(4)));
+    return Optional.of(new UserSnapshot(words.get(1), at, users, new Grants(lists)));
   }
 }

@@ -5,6 +5,7 @@ import com.mongodb.MongoWriteException;
 import com.mongodb.client.MongoCollection;
 import com.mongodb.client.model.Filters;
 import io.setkeeper.core.state.HostPort;
+import io.setkeeper.mongodb.Grants;
 import io.setkeeper.mongodb.PasswordCheck;
 import io.setkeeper.mongodb.UserLock;
 import io.setkeeper.mongodb.UserPasswords;
@@ -15,8 +16,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.bson.BsonBinary;
 import org.bson.BsonDocument;
 import org.bson.BsonInt64;
@@ -33,13 +34,13 @@ import org.bson.BsonTimestamp;
  * @param sidecar the credentials that the set must accept
  * @param replacesPasswords whether it must accept no others
  * @param isInPlace whether the members and their Secrets are those of the original
- * @param isRevoked whether a user of the restored data must be locked
+ * @param isRevoked whether a user of the restored data, which has these grants, must be locked
  */
 public record RestoredCredentials(
     Optional<Credentials> sidecar,
     boolean replacesPasswords,
     boolean isInPlace,
-    Predicate<BsonDocument> isRevoked) {
+    BiPredicate<BsonDocument, Grants> isRevoked) {
   private static final Duration KEY_LIFETIME = Duration.ofDays(90);
   private static final int KEY_BYTES = 20;
   private static final SecureRandom RANDOM = new SecureRandom();
@@ -60,8 +61,10 @@ public record RestoredCredentials(
       return;
     }
     note.ifPresent(out);
-    new UserLock(primary::run)
-        .lock(it -> !isSidecar(it) && isRevoked.test(it), UserLock.Mode.CLOSED)
+    UserLock users = new UserLock(primary::run);
+    Grants grants = users.grants();
+    users
+        .lock(it -> !isSidecar(it) && isRevoked.test(it, grants), UserLock.Mode.CLOSED)
         // A read-only set has no primary, so nobody can admit them there.
         .forEach(
             it -> out.accept(set.use() == RestoredSet.Use.READ_ONLY ? it.report() : it.line()));

@@ -1,5 +1,6 @@
 package io.setkeeper.backup.restore;
 
+import io.setkeeper.mongodb.Grants;
 import io.setkeeper.mongodb.UserLock;
 import io.setkeeper.mongodb.UserSnapshot;
 import io.setkeeper.mongodb.connection.Replies;
@@ -19,8 +20,9 @@ import org.bson.BsonDocument;
  * What has happened to the users after the target time. It only ever takes access away, because an
  * intruder may have made any later user or password. No I/O.
  *
- * <p>A user is revoked if it was dropped, also if it was created again, or if it got another
- * password. Writing the same password again, as {@code mongorestore --drop} does, revokes nothing.
+ * <p>A user is revoked if it was dropped, also if it was created again, if it got another password,
+ * or if it lost a role or a privilege. Writing the same password and roles again, as {@code
+ * mongorestore --drop} does, revokes nothing.
  *
  * <p>Another replica set of the StatefulSet may have branched off before the user or its password
  * existed. So it counts only with what it did. That it lacks a user says nothing, unless its
@@ -32,6 +34,7 @@ final class Revocations {
   private final Optional<UserSnapshot> running;
   private final Set<String> dropped = new HashSet<>();
   private final Map<String, List<List<String>>> written = new HashMap<>();
+  private final List<Grants> laterGrants = new ArrayList<>();
 
   /** The users who were written since the collection was last dropped or replaced, if it was. */
   private Optional<Set<String>> sinceReplacement = Optional.empty();
@@ -43,15 +46,24 @@ final class Revocations {
   Revocations(String set, Optional<UserSnapshot> running) {
     this.set = set;
     this.running = running;
+    running
+        .filter(it -> it.set().equals(set))
+        .map(UserSnapshot::grants)
+        .ifPresent(laterGrants::add);
   }
 
   /** Adds one of the {@link UserWrites} of a replica set. */
   void add(String ofSet, BsonDocument entry) {
     BsonDocument object = entry.getDocument("o");
+    BsonDocument id = entry.getDocument("o2", object);
+    if (Replies.text(entry, "ns").filter(UserWrites.ROLES::equals).isPresent()) {
+      // mongod takes a dropped role from its holders with further writes.
+      laterGrants.add(Grants.in(Grants.roleKey(id), fields(object)));
+      return;
+    }
     switch (entry.getString("op").getValue()) {
-      case "d" -> dropped.add(UserSnapshot.key(object));
-      case "i" -> write(ofSet, UserSnapshot.key(object), object);
-      case "u" -> write(ofSet, UserSnapshot.key(Replies.section(entry, "o2")), object);
+      case "d" -> dropped.add(UserSnapshot.key(id));
+      case "i", "u" -> write(ofSet, UserSnapshot.key(id), object);
       case "c" -> {
         if (Stream.of("drop", "renameCollection", "to")
             .flatMap(it -> Replies.text(object, it).stream())
@@ -63,7 +75,13 @@ final class Revocations {
     }
   }
 
+  /** The fields that an insert or an update sets. */
+  private static BsonDocument fields(BsonDocument change) {
+    return Replies.document(change, "diff").map(it -> Replies.section(it, "u")).orElse(change);
+  }
+
   private void write(String ofSet, String user, BsonDocument change) {
+    laterGrants.add(Grants.in(user, fields(change)));
     List<String> passwords = UserSnapshot.passwords(change);
     if (!passwords.isEmpty() && (ofSet.equals(set) || !UserLock.isLocked(change))) {
       written.computeIfAbsent(user, _ -> new ArrayList<>()).add(passwords);
@@ -71,8 +89,14 @@ final class Revocations {
     }
   }
 
-  /** Whether a user of the restored data is revoked. */
-  boolean isRevoked(BsonDocument user) {
+  /** Whether a user of the restored data, which has these grants, is revoked. */
+  boolean isRevoked(BsonDocument user, Grants restored) {
+    String key = UserSnapshot.key(user);
+    return hasLostItsPassword(user)
+        || laterGrants.stream().anyMatch(it -> restored.hasLost(key, it));
+  }
+
+  private boolean hasLostItsPassword(BsonDocument user) {
     String key = UserSnapshot.key(user);
     List<String> own = UserSnapshot.passwords(user);
     if (dropped.contains(key)

@@ -6,6 +6,7 @@ import io.setkeeper.backup.disk.DataOwner;
 import io.setkeeper.backup.mongod.CloneMongod;
 import io.setkeeper.backup.mongod.OplogRestart;
 import io.setkeeper.backup.mongod.Supervision;
+import io.setkeeper.mongodb.Grants;
 import io.setkeeper.mongodb.UserLock;
 import io.setkeeper.mongodb.UserSnapshot;
 import io.setkeeper.repository.BackupFailure;
@@ -19,8 +20,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.bson.BsonDocument;
 
 /**
@@ -70,27 +71,28 @@ public record SwitchJob(BackupSettings settings, Path work, Consumer<String> out
 
   private void lock() throws InterruptedException {
     List<String> revoked = List.of(settings.value(RestoreProtocol.REVOKED, "").split(",", -1));
-    Predicate<BsonDocument> archived = searchArchive();
+    BiPredicate<BsonDocument, Grants> archived = searchArchive();
     try (CloneMongod alone =
         CloneMongod.alone(
             settings.program(),
             settings.data(),
             settings.fileOptions(),
             Supervision.telling(out))) {
+      UserLock users = new UserLock(alone::run);
+      Grants grants = users.grants();
       var _ =
-          new UserLock(alone::run)
-              .lock(
-                  it -> revoked.contains(UserSnapshot.key(it)) || archived.test(it),
-                  UserLock.Mode.AHEAD);
+          users.lock(
+              it -> revoked.contains(UserSnapshot.key(it)) || archived.test(it, grants),
+              UserLock.Mode.AHEAD);
       alone.stop();
     }
   }
 
   /** The oplog since then is that of the set which the switch leaves, not that of this data. */
-  private Predicate<BsonDocument> searchArchive() throws InterruptedException {
+  private BiPredicate<BsonDocument, Grants> searchArchive() throws InterruptedException {
     Optional<Limit> since = Limit.parseBefore(settings.value(RestoreProtocol.REVOKED_SINCE, ""));
     if (since.isEmpty()) {
-      return _ -> false;
+      return (_, _) -> false;
     }
     Repository repository =
         new Repository(settings.environment(), settings.of(), work.resolve("restic"));
@@ -98,6 +100,7 @@ public record SwitchJob(BackupSettings settings, Path work, Consumer<String> out
         new RevocationSearch(settings, since.get(), work, out)
             .run(repository, repository.list(), "");
     Optional<String> sidecar = settings.access().credentials().map(UserSnapshot::key);
-    return it -> found.isRevoked(it) && !sidecar.equals(Optional.of(UserSnapshot.key(it)));
+    return (it, grants) ->
+        found.isRevoked(it, grants) && !sidecar.equals(Optional.of(UserSnapshot.key(it)));
   }
 }

@@ -185,7 +185,7 @@ record VolumeRestore(
             ? new RevocationSearch(settings, settings.restoreTo(), work, out)
                     .run(source.repository(), source.all(), set)
                 ::isRevoked
-            : _ -> false);
+            : (_, _) -> false);
   }
 
   /**

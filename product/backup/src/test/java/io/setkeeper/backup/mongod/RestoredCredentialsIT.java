@@ -57,6 +57,7 @@ class RestoredCredentialsIT {
   void revokedUsersAreLockedAndBothMembersOfACopyHaveNewKeys() throws Exception {
     try (BackedUpMongod set = new BackedUpMongod(directory)) {
       USERS.forEach(it -> set.run("{createUser: '%s', pwd: 'then', roles: []}".formatted(it)));
+      createUsersWithRoles(set);
       run(set, "crm", "{createUser: 'all', pwd: 'then', roles: []}");
       run(set, "$external", "{createUser: 'CN=kept', roles: []}");
       run(
@@ -77,6 +78,7 @@ class RestoredCredentialsIT {
       set.run("{createUser: 'intruder', pwd: 'later', roles: ['root']}");
       run(set, "crm", "{dropAllUsersFromDatabase: 1}");
       run(set, "$external", "{dropUser: 'CN=gone'}");
+      changeTheRoles(set);
       restoreAsMongorestoreDoes(set, "rewritten");
       set.archive(copied, OplogTail.newestHere(set.client()));
 
@@ -85,7 +87,14 @@ class RestoredCredentialsIT {
       assertThat(volume("127").resolve("rollback")).doesNotExist();
       assertThat(locked(set))
           .containsExactlyInAnyOrder(
-              "dropped@admin", "changed@admin", "recreated@admin", "all@crm", "CN=gone@$external");
+              "dropped@admin",
+              "changed@admin",
+              "recreated@admin",
+              "all@crm",
+              "CN=gone@$external",
+              "demoted@hr",
+              "heir@hr",
+              "temp@hr");
       assertThat(set.said())
           .anyMatch(it -> it.endsWith(".changeUserPassword(\"changed\", passwordPrompt())"))
           .anyMatch(it -> it.endsWith("Restrictions: [{\"clientSource\": [\"10.0.0.0/8\"]}]})"));
@@ -115,16 +124,19 @@ class RestoredCredentialsIT {
   void theRunningSetTellsWhatTheArchiveLacksAndARestoreInPlaceKeepsTheKeys() throws Exception {
     try (BackedUpMongod set = new BackedUpMongod(directory)) {
       USERS.forEach(it -> set.run("{createUser: '%s', pwd: 'then', roles: []}".formatted(it)));
+      createUsersWithRoles(set);
       BaseBackup copy = set.saveCopy();
       OpTime target = endSecond(set);
       set.archive(copy.at(), target);
       set.run("{updateUser: 'unarchived', pwd: 'later'}");
       set.run("{dropUser: 'dropped'}");
+      changeTheRoles(set);
       UserLock users =
           new UserLock((database, command) ->
               set.client().getDatabase(database).runCommand(command, BsonDocument.class));
       UserSnapshot running =
-          UserSnapshot.of(BackedUpMongod.SET, OplogTail.newestHere(set.client()), users.users());
+          UserSnapshot.of(
+              BackedUpMongod.SET, OplogTail.newestHere(set.client()), users.users(), users.roles());
 
       set.restore(
           target,
@@ -134,7 +146,9 @@ class RestoredCredentialsIT {
               Map.of(
                   RestoreProtocol.STAGING, "7,9", RestoreProtocol.RUNNING_USERS, running.text())));
 
-      assertThat(locked(set)).containsExactlyInAnyOrder("unarchived@admin", "dropped@admin");
+      assertThat(locked(set))
+          .containsExactlyInAnyOrder(
+              "unarchived@admin", "dropped@admin", "demoted@hr", "heir@hr", "temp@hr");
       try (CloneMongod alone = BackedUpMongod.open(volume("127"), ClosedPort.free())) {
         assertThat(keys(alone.client())).isNotEmpty().containsAll(keys(set.client()));
         alone.stop();
@@ -157,6 +171,41 @@ class RestoredCredentialsIT {
         assertThat(admitted("then")).containsExactly("kept", "promoted", "changed", "rewritten");
       }
     }
+  }
+
+  private static void createUsersWithRoles(BackedUpMongod set) {
+    for (String role : List.of("narrowed", "widened", "dropped")) {
+      run(
+          set,
+          "hr",
+          "{createRole: '%s', roles: [], privileges: %s}"
+              .formatted(role, onStaff("'find', 'remove'")));
+    }
+    run(set, "hr", "{createRole: 'inheriting', roles: ['narrowed'], privileges: []}");
+    Map.of("demoted", "readWrite", "heir", "inheriting", "temp", "dropped", "clerk", "widened")
+        .forEach((user, role) ->
+            run(
+                set,
+                "hr",
+                "{createUser: '%s', pwd: 'then', roles: ['read', '%s']}".formatted(user, role)));
+  }
+
+  /** Only {@code clerk} loses nothing. */
+  private static void changeTheRoles(BackedUpMongod set) {
+    run(set, "hr", "{revokeRolesFromUser: 'demoted', roles: ['readWrite']}");
+    run(
+        set,
+        "hr",
+        "{revokePrivilegesFromRole: 'narrowed', privileges: %s}".formatted(onStaff("'remove'")));
+    run(
+        set,
+        "hr",
+        "{grantPrivilegesToRole: 'widened', privileges: %s}".formatted(onStaff("'insert'")));
+    run(set, "hr", "{dropRole: 'dropped'}");
+  }
+
+  private static String onStaff(String actions) {
+    return "[{resource: {collection: 'staff', db: 'hr'}, actions: [%s]}]".formatted(actions);
   }
 
   /** Writes a user's own document over it, with a change that is not its password. */

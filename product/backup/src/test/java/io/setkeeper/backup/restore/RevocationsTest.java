@@ -3,9 +3,11 @@ package io.setkeeper.backup.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.setkeeper.core.state.OpTime;
+import io.setkeeper.mongodb.Grants;
 import io.setkeeper.mongodb.UserSnapshot;
 import java.util.List;
 import java.util.Optional;
+import org.bson.BsonArray;
 import org.bson.BsonDocument;
 import org.bson.BsonString;
 import org.junit.jupiter.api.Test;
@@ -18,29 +20,29 @@ class RevocationsTest {
   void aReplacedCollectionRevokesAUserUnlessItComesBackWithItsPassword() {
     Revocations found = new Revocations("own", Optional.empty());
     found.add("own", BsonDocument.parse("{op: 'c', o: {drop: 'tempusers'}}"));
-    assertThat(found.isRevoked(APP)).isFalse();
+    assertThat(found.isRevoked(APP, Grants.UNKNOWN)).isFalse();
 
     found.add("own", BsonDocument.parse("{op: 'c', o: {drop: 'system.users'}}"));
-    assertThat(found.isRevoked(APP)).isTrue();
+    assertThat(found.isRevoked(APP, Grants.UNKNOWN)).isTrue();
 
     found.add("own", write("i", APP));
-    assertThat(found.isRevoked(APP)).isFalse();
+    assertThat(found.isRevoked(APP, Grants.UNKNOWN)).isFalse();
 
     found.add(
         "own",
         BsonDocument.parse(
             "{op: 'c', o: {renameCollection: 'admin.x', to: 'admin.system.users'}}"));
-    assertThat(found.isRevoked(APP)).isTrue();
+    assertThat(found.isRevoked(APP, Grants.UNKNOWN)).isTrue();
   }
 
   @Test
   void aLaterSetCountsWithItsPasswordsButNotWithItsLocks() {
     Revocations found = new Revocations("own", Optional.empty());
     found.add("later", write("u", user(LOCK)));
-    assertThat(found.isRevoked(APP)).isFalse();
+    assertThat(found.isRevoked(APP, Grants.UNKNOWN)).isFalse();
 
     found.add("later", write("u", user("next")));
-    assertThat(found.isRevoked(APP)).isTrue();
+    assertThat(found.isRevoked(APP, Grants.UNKNOWN)).isTrue();
   }
 
   @Test
@@ -48,9 +50,9 @@ class RevocationsTest {
     Revocations found = new Revocations("own", Optional.empty());
     found.add("own", write("u", user(LOCK)));
 
-    assertThat(found.isRevoked(APP)).isTrue();
-    assertThat(running("own", user(LOCK)).isRevoked(APP)).isTrue();
-    assertThat(running("later", user(LOCK)).isRevoked(APP)).isFalse();
+    assertThat(found.isRevoked(APP, Grants.UNKNOWN)).isTrue();
+    assertThat(running("own", user(LOCK)).isRevoked(APP, Grants.UNKNOWN)).isTrue();
+    assertThat(running("later", user(LOCK)).isRevoked(APP, Grants.UNKNOWN)).isFalse();
   }
 
   @Test
@@ -58,15 +60,34 @@ class RevocationsTest {
     BsonDocument declared =
         APP.clone().append("customData", BsonDocument.parse("{setkeeper: {secret: 'app'}}"));
 
-    assertThat(running("own").isRevoked(APP)).isTrue();
-    assertThat(running("later").isRevoked(APP)).isFalse();
-    assertThat(running("later").isRevoked(declared)).isTrue();
-    assertThat(running("later", APP).isRevoked(APP)).isFalse();
-    assertThat(running("later", user("next")).isRevoked(APP)).isTrue();
+    assertThat(running("own").isRevoked(APP, Grants.UNKNOWN)).isTrue();
+    assertThat(running("later").isRevoked(APP, Grants.UNKNOWN)).isFalse();
+    assertThat(running("later").isRevoked(declared, Grants.UNKNOWN)).isTrue();
+    assertThat(running("later", APP).isRevoked(APP, Grants.UNKNOWN)).isFalse();
+    assertThat(running("later", user("next")).isRevoked(APP, Grants.UNKNOWN)).isTrue();
+  }
+
+  @Test
+  void onlyTheRestoredSetItselfShowsThatARoleIsMissing() {
+    BsonDocument reader = withRoles("{role: 'read', db: 'shop'}");
+    BsonDocument writer = withRoles("{role: 'read', db: 'shop'}, {role: 'readWrite', db: 'shop'}");
+
+    assertThat(running("own", reader).isRevoked(writer, grants(writer))).isTrue();
+    assertThat(running("own", withRoles("")).isRevoked(reader, grants(reader))).isTrue();
+    assertThat(running("own", writer).isRevoked(reader, grants(reader))).isFalse();
+    assertThat(running("later", reader).isRevoked(writer, grants(writer))).isFalse();
+  }
+
+  private static BsonDocument withRoles(String roles) {
+    return APP.clone().append("roles", BsonArray.parse("[" + roles + "]"));
+  }
+
+  private static Grants grants(BsonDocument user) {
+    return Grants.of(List.of(user), List.of());
   }
 
   private static Revocations running(String set, BsonDocument... users) {
-    String text = UserSnapshot.of(set, new OpTime(1, 2, 3), List.of(users)).text();
+    String text = UserSnapshot.of(set, new OpTime(1, 2, 3), List.of(users), List.of()).text();
     return new Revocations("own", UserSnapshot.parse(text));
   }
 

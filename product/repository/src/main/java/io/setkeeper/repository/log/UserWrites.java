@@ -10,16 +10,22 @@ import org.bson.BsonTimestamp;
 import org.bson.codecs.BsonDocumentCodec;
 import org.bson.codecs.DecoderContext;
 
-/** The search of the archived oplog for the operations that may change users. It stores nothing. */
+/**
+ * The search of the archived oplog for the operations that may change users or roles. It stores
+ * nothing.
+ */
 public final class UserWrites {
   /** The collection of the users. */
   public static final String USERS = "admin.system.users";
 
+  /** The collection of the user-defined roles. */
+  public static final String ROLES = "admin.system.roles";
+
   private UserWrites() {}
 
   /**
-   * Reads a segment's writes to {@link #USERS} after a limit, and its commands that drop or rename
-   * something. Those within {@code applyOps} are returned one by one.
+   * Reads a segment's writes to {@link #USERS} and {@link #ROLES} after a limit, and its commands
+   * that drop or rename something. Those within {@code applyOps} are returned one by one.
    *
    * @throws io.setkeeper.repository.BackupFailure if the segment can't be read
    */
@@ -49,7 +55,7 @@ public final class UserWrites {
       entry.forEachOperation(it -> add(it, to));
     } else if (isCommand
         ? entry.isIn("admin.$cmd") && (entry.has("drop") || entry.has("renameCollection"))
-        : entry.isIn(USERS)) {
+        : entry.isIn(USERS) || entry.isIn(ROLES)) {
       // The entry's buffer is reused.
       to.add(
           new BsonDocumentCodec()

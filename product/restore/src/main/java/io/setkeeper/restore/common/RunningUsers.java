@@ -21,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
  * because the archive lags, and may have stopped.
  */
 public record RunningUsers(MongoDeployment deployment) {
-  /** Linux limits a variable to 128 KiB. This is enough for about 4,000 users. */
+  /** Linux limits a variable to 128 KiB. This is enough for about 2,000 users with a role each. */
   private static final int LONGEST = 96 * 1024;
 
   /** Asks the members, and takes the one that is furthest ahead; empty if none lists its users. */

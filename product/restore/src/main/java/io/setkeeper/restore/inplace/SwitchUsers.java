@@ -1,5 +1,6 @@
 package io.setkeeper.restore.inplace;
 
+import io.setkeeper.mongodb.Grants;
 import io.setkeeper.mongodb.UserSnapshot;
 import io.setkeeper.restore.inplace.InPlaceState.Side;
 import java.util.List;
@@ -14,8 +15,8 @@ import java.util.stream.Stream;
  * with the names of these components and constants. Pure.
  *
  * <p>Each side's users are recorded when its members first answer, and when they leave it. Whoever
- * was dropped or got another password in between is locked on the other side. So a user who has
- * only ever existed on one side keeps working there.
+ * was dropped, got another password or lost a role in between is locked on the other side. So a
+ * user who has only ever existed on one side keeps working there.
  */
 record SwitchUsers(List<Part> parts) {
   static final SwitchUsers NONE = new SwitchUsers(List.of());
@@ -79,8 +80,11 @@ record SwitchUsers(List<Part> parts) {
     Part other = part(goal, set);
     Map<String, UserSnapshot.User> own = usersOf(side, set);
     Set<String> revoked = new TreeSet<>(other.revoked());
+    Grants granted = users(side, set).map(UserSnapshot::grants).orElse(Grants.UNKNOWN);
     own.forEach((key, then) -> {
-      if (!now.users().containsKey(key) || hasNewPassword(key, then, now)) {
+      if (!now.users().containsKey(key)
+          || hasNewPassword(key, then, now)
+          || granted.hasLost(key, now.grants())) {
         revoked.add(key);
       }
     });

@@ -43,6 +43,25 @@ class SwitchUsersTest {
   }
 
   @Test
+  void aRoleOrPrivilegeThatThisSideHasTakenAwayLocksItsHoldersOnTheOther() {
+    String all = "clerk:1 heir:1 demoted:1 promoted:1 ";
+    SwitchUsers switched =
+        SwitchUsers.NONE
+            .recording(PREVIOUS, SET, users(all + "promoted=read,root"))
+            .recording(
+                RESTORED,
+                SET,
+                users(
+                    all + "clerk=desk heir=boss demoted=read promoted= boss=desk desk+=find,drop"));
+
+    SwitchUsers back =
+        goBack(switched, all + "clerk=desk heir=boss demoted= promoted=read boss=desk desk+=find");
+
+    assertThat(back.locking(PREVIOUS).getFirst().revoked())
+        .containsExactly("clerk", "demoted", "heir");
+  }
+
+  @Test
   void theVolumesAreLockedAgainOnlyForAFurtherRevocation() {
     SwitchUsers locked =
         goBack(SwitchUsers.NONE.recording(RESTORED, SET, users("a:1 b:1")), "b:1")
@@ -88,6 +107,6 @@ class SwitchUsersTest {
   }
 
   private static UserSnapshot users(String words) {
-    return UserSnapshot.parse("1 id 1 20 3 " + words).orElseThrow();
+    return UserSnapshot.parse("2 id 1 20 3 " + words).orElseThrow();
   }
 }
