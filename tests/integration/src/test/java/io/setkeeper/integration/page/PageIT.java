@@ -12,12 +12,16 @@ import java.util.List;
 import org.bson.Document;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** {@code setkeeper ui} on a sandbox, in a browser. */
 @Needs({Need.CHROMIUM, Need.CHROMEDRIVER})
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PageIT {
   @RegisterExtension private static final TestSet set = TestSet.inSandbox().build();
 
@@ -30,7 +34,7 @@ class PageIT {
     browser.until(() -> assertThat(ui.out()).contains("Ctrl-C"));
     browser.open(
         ui.out().lines().filter(line -> line.startsWith("http")).findFirst().orElseThrow());
-    browser.awaitText(".title", "Healthy");
+    awaitRecovery();
   }
 
   @AfterEach
@@ -56,7 +60,7 @@ class PageIT {
 
     String successor = failOver("Kill");
     awaitWrites(3);
-    browser.awaitText(".title", "Healthy");
+    awaitRecovery();
     browser.awaitText(".member.secondary", "syncs from mongo-");
     browser.until(() -> assertThat(allEvents()).anyMatch(it -> it.contains("SIGKILL")));
     String election = awaitElection(successor);
@@ -79,7 +83,7 @@ class PageIT {
     awaitWrites(3);
     browser.shoot("sandbox-cut-off", "#history");
     browser.press("Reconnect " + first);
-    browser.awaitText(".title", "Healthy");
+    awaitRecovery();
 
     browser.press("Cut off");
     browser.awaitText(".member", "Cut off");
@@ -104,13 +108,15 @@ class PageIT {
     awaitWrites(130);
     for (String fault : List.of("Delete pod", "Kill")) {
       failOver(fault);
-      browser.awaitText(".title", "Healthy");
+      awaitRecovery();
       awaitWrites(130);
     }
     browser.shoot("sandbox", "#history .legend");
   }
 
+  /** It runs first, because the warning about a rollback stays for days. */
   @Test
+  @Order(1)
   @Tag("long")
   void theButtonsScaleTheSet() {
     browser.record(".title .badge");
@@ -125,6 +131,17 @@ class PageIT {
 
     browser.find("nav a").click();
     browser.awaitText("tbody tr", "Healthy3 of 3mongo-");
+  }
+
+  /** A primary that fails in the middle of a write rolls it back, and the page must say so. */
+  private void awaitRecovery() {
+    browser.until(() -> {
+      boolean hasRolledBack =
+          browser.texts("#warnings strong").stream()
+              .anyMatch(it -> it.contains("lost writes in a failover"));
+      assertThat(browser.texts(".title .badge"))
+          .containsExactly(hasRolledBack ? "Has a warning" : "Healthy");
+    });
   }
 
   private String primary() {
