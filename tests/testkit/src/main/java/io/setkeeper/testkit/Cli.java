@@ -161,7 +161,8 @@ public record Cli(
     ProcessBuilder builder = program.get();
     List<String> command = new ArrayList<>(builder.command());
     command.addAll(words);
-    command.addAll(place);
+    // The words after -- belong to another program.
+    command.addAll(words.contains("--") ? command.indexOf("--") : command.size(), place);
     return builder.command(command);
   }
 
