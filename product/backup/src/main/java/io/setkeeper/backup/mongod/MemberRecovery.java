@@ -237,11 +237,13 @@ public record MemberRecovery(
     var _ =
         member.run(
             "admin", BsonDocument.parse("{replSetResizeOplog: 1, size: %s.0}".formatted(size)));
-    restoration
-        .supervision()
-        .tell(
-            "Changed the oplog's size limit from %s to %s"
-                .formatted(SizeText.of(limit.present() << 20), SizeText.of(size << 20)));
+    String from = SizeText.of(limit.present() << 20);
+    String to = SizeText.of(size << 20);
+    if (!from.equals(to)) {
+      restoration
+          .supervision()
+          .tell("Changed the oplog's size limit from %s to %s".formatted(from, to));
+    }
   }
 
   private void finishStandalone(Replay replay, BsonDocument config, Consumer<CloneMongod> before)
