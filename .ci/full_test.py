@@ -211,7 +211,7 @@ class PartsTest(Repository):
                     self.assertTrue(any(is_named(pattern, test) and runs(command, test) for test in real_tests()), f'{part}: {pattern}')
 
     def test_a_new_class_lands_in_the_part_for_its_module_and_tags(self):
-        for name, tags, parts in (('web/NewIT', '', ['integration-modules']), ('backup/NewIT', '', ['integration-backup', 'backups-other']),
+        for name, tags, parts in (('web/NewIT', '', ['integration-modules']), ('backup/NewIT', '', ['backups-other']),
                                   ('integration/NewIT', '', ['integration-other']), ('integration/NewBackupIT', '', ['backups-agent']),
                                   ('e2e/NewIT', '', ['sandbox']), ('e2e/NewIT', 'cluster', ['cluster-other']),
                                   ('e2e/HistoryIT', 'cluster random', ['random']), ('e2e/UpdateIT', 'cluster update', ['update'])):

@@ -2,7 +2,7 @@
 # Each should fit an hour on a slow machine. The word before the first hyphen is a part's group.
 # shellcheck shell=bash disable=SC2034,SC2154 # .ci/full reads `parts`, and stages.sh sets the numbers of seeds.
 parts=(
-  integration-{backup,modules,sharding,other}
+  integration-{modules,sharding,other}
   backups-{agent,other}
   cluster-{nodes,maintenance,migration,security,storage,lifecycle,other}
   lifecycle-{chart,migrated,sharded-short,sharded-long}
@@ -36,8 +36,10 @@ except() { printf ',!%s' "${@//,/,!}"; }
 part() {
   local on_cluster='long & (cluster | both) & !sharding & !standby & !random & !update'
   case $1 in
-    integration-backup) .ci/play long -Dit.test="$backup_modules$(except ObjectStoresIT)" ;; # Debian's restic is too old for it
-    integration-modules) .ci/play long -pl '!tests/e2e,!tests/integration' -Dit.test="*IT$(except "$backup_modules")" ;;
+    integration-modules)
+      # The CLI uses the restic of the user's machine, so the repository is also tested with Debian's. ObjectStoresIT needs a newer one.
+      .ci/play long -pl '!tests/e2e,!tests/integration' -Dit.test="*IT$(except 'io/setkeeper/backup/**/*IT' ObjectStoresIT)"
+      ;;
     integration-sharding) .ci/play long -Pintegration -Dit.test="$sandbox_sharding" ;;
     integration-other) .ci/play long -Pintegration -Dit.test="*IT$(except "$sandbox_sharding" "$sandbox_backups")" ;;
     backups-agent) with_current_restic .ci/play any -Dit.test="$backup_agent,$sandbox_backups" ;;
