@@ -19,7 +19,6 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @Tag("cluster")
 @ClusterNeeds({ClusterNeeds.Thing.MONGOD, ClusterNeeds.Thing.STORAGE})
 @ResourceLock(StoragePool.LOCK)
-@Tag("long")
 class GlusterVolumeIT {
   @Test
   void aVolumeOutlivesItsPodAndIsDeletedWithItsPvc(@TempDir Path directory) {
