@@ -21,6 +21,7 @@ check_and_simulate() {
 
 if has everything; then
   stage .ci/run
+  stage ./setkeeper simulate --mutants
 else
   ! has tools || start tools .ci/tools
   rm -rf cli/target/*-reports ./*/*/target/*-reports target/reports
