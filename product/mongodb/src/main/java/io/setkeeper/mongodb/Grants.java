@@ -62,9 +62,13 @@ public record Grants(Map<String, Set<String>> lists) {
             + Replies.text(reference, "role").orElse(""));
   }
 
+  /** The mark of a declared role grants nothing, and changes with the name of its Secret. */
   private static Stream<String> actions(BsonDocument privilege) {
     BsonDocument resource = new BsonDocument();
     resource.putAll(new TreeMap<>(Replies.section(privilege, "resource")));
+    if (Replies.text(resource, "collection").orElse("").startsWith(UserDocuments.MARK + "/")) {
+      return Stream.empty();
+    }
     return privilege.getArray("actions").stream()
         .map(it -> UserSnapshot.hash(resource.toJson() + it.asString().getValue()));
   }

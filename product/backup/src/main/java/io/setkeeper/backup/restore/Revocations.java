@@ -81,9 +81,12 @@ final class Revocations {
   }
 
   private void write(String ofSet, String user, BsonDocument change) {
+    if (!ofSet.equals(set) && UserLock.isLocked(change)) {
+      return;
+    }
     laterGrants.add(Grants.in(user, fields(change)));
     List<String> passwords = UserSnapshot.passwords(change);
-    if (!passwords.isEmpty() && (ofSet.equals(set) || !UserLock.isLocked(change))) {
+    if (!passwords.isEmpty()) {
       written.computeIfAbsent(user, _ -> new ArrayList<>()).add(passwords);
       sinceReplacement.ifPresent(it -> it.add(user));
     }

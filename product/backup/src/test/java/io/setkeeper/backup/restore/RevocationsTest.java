@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.setkeeper.core.state.OpTime;
 import io.setkeeper.mongodb.Grants;
 import io.setkeeper.mongodb.UserSnapshot;
+import io.setkeeper.repository.log.UserWrites;
 import java.util.List;
 import java.util.Optional;
 import org.bson.BsonArray;
@@ -76,6 +77,40 @@ class RevocationsTest {
     assertThat(running("own", withRoles("")).isRevoked(reader, grants(reader))).isTrue();
     assertThat(running("own", writer).isRevoked(reader, grants(reader))).isFalse();
     assertThat(running("later", reader).isRevoked(writer, grants(writer))).isFalse();
+  }
+
+  @Test
+  void theLockOfALaterSetTakesNoRoleAway() {
+    BsonDocument reader = withRoles("{role: 'read', db: 'shop'}");
+    Revocations found = new Revocations("own", Optional.empty());
+
+    found.add("later", write("u", user(LOCK).append("roles", new BsonArray())));
+
+    assertThat(found.isRevoked(reader, grants(reader))).isFalse();
+  }
+
+  @Test
+  void aDeclaredRoleLosesNothingWithTheNameOfItsSecret() {
+    BsonDocument clerk = withRoles("{role: 'desk', db: 'shop'}");
+    Grants restored = Grants.of(List.of(clerk), List.of(role("setkeeper/desk/old/1", "orders")));
+    Revocations found = new Revocations("own", Optional.empty());
+    BsonString roles = new BsonString(UserWrites.ROLES);
+
+    found.add("own", write("u", role("setkeeper/desk/new/1", "orders")).append("ns", roles));
+    assertThat(found.isRevoked(clerk, restored)).isFalse();
+
+    found.add("own", write("u", role("setkeeper/desk/new/1", "carts")).append("ns", roles));
+    assertThat(found.isRevoked(clerk, restored)).isTrue();
+  }
+
+  private static BsonDocument role(String mark, String collection) {
+    return BsonDocument.parse(
+        """
+        {_id: 'shop.desk', privileges: [
+          {resource: {db: 'shop', collection: '%s'}, actions: ['collStats']},
+          {resource: {db: 'shop', collection: '%s'}, actions: ['find']}]}
+        """
+            .formatted(mark, collection));
   }
 
   private static BsonDocument withRoles(String roles) {

@@ -80,11 +80,12 @@ record SwitchUsers(List<Part> parts) {
     Part other = part(goal, set);
     Map<String, UserSnapshot.User> own = usersOf(side, set);
     Set<String> revoked = new TreeSet<>(other.revoked());
-    Grants granted = users(side, set).map(UserSnapshot::grants).orElse(Grants.UNKNOWN);
+    Grants here = users(side, set).map(UserSnapshot::grants).orElse(Grants.UNKNOWN);
+    Grants there = users(goal, set).map(UserSnapshot::grants).orElse(here);
     own.forEach((key, then) -> {
-      if (!now.users().containsKey(key)
-          || hasNewPassword(key, then, now)
-          || granted.hasLost(key, now.grants())) {
+      // The sidecars narrow a declared role here, too, if it was narrowed on the other side.
+      boolean hasLost = here.hasLost(key, now.grants()) && there.hasLost(key, now.grants());
+      if (!now.users().containsKey(key) || hasNewPassword(key, then, now) || hasLost) {
         revoked.add(key);
       }
     });

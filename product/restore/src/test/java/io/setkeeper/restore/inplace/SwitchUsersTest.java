@@ -44,18 +44,14 @@ class SwitchUsersTest {
 
   @Test
   void aRoleOrPrivilegeThatThisSideHasTakenAwayLocksItsHoldersOnTheOther() {
-    String all = "clerk:1 heir:1 demoted:1 promoted:1 ";
+    String same = "clerk:1 heir:1 demoted:1 promoted:1 app:1 clerk=desk heir=boss boss=desk ";
+    String then = same + "demoted=read desk+=find,drop ";
     SwitchUsers switched =
         SwitchUsers.NONE
-            .recording(PREVIOUS, SET, users(all + "promoted=read,root"))
-            .recording(
-                RESTORED,
-                SET,
-                users(
-                    all + "clerk=desk heir=boss demoted=read promoted= boss=desk desk+=find,drop"));
+            .recording(PREVIOUS, SET, users(then + "promoted=read,root app=read"))
+            .recording(RESTORED, SET, users(then + "promoted= app=read,write"));
 
-    SwitchUsers back =
-        goBack(switched, all + "clerk=desk heir=boss demoted= promoted=read boss=desk desk+=find");
+    SwitchUsers back = goBack(switched, same + "demoted= desk+=find promoted=read app=read");
 
     assertThat(back.locking(PREVIOUS).getFirst().revoked())
         .containsExactly("clerk", "demoted", "heir");
