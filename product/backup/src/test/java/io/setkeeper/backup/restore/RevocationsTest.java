@@ -80,7 +80,7 @@ class RevocationsTest {
   }
 
   @Test
-  void theLockOfALaterSetTakesNoRoleAway() {
+  void theLockOfALaterSetRevokesNoRole() {
     BsonDocument reader = withRoles("{role: 'read', db: 'shop'}");
     Revocations found = new Revocations("own", Optional.empty());
 

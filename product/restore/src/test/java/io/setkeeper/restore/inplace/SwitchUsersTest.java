@@ -43,7 +43,7 @@ class SwitchUsersTest {
   }
 
   @Test
-  void aRoleOrPrivilegeThatThisSideHasTakenAwayLocksItsHoldersOnTheOther() {
+  void aRevokedRoleOrPrivilegeLocksItsHoldersOnTheOtherSide() {
     String same = "clerk:1 heir:1 demoted:1 promoted:1 app:1 clerk=desk heir=boss boss=desk ";
     String then = same + "demoted=read desk+=find,drop ";
     SwitchUsers switched =
