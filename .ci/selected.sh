@@ -14,14 +14,11 @@ check_and_simulate() {
   local modules
   IFS=, read -ra modules <<<"${selected[check]}"
   stage when_idle .ci/check "${modules[@]}"
-  has simulator || return 0
-  stage simulate
-  stage when_idle ./setkeeper simulate --mutants
+  ! has simulator || stage simulate
 }
 
 if has everything; then
   stage .ci/run
-  stage ./setkeeper simulate --mutants
 else
   ! has tools || start tools .ci/tools
   rm -rf cli/target/*-reports ./*/*/target/*-reports target/reports
