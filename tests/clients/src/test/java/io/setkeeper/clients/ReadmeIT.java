@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A test that the commands of the first pages work. A shell runs them one after the other. */
+@Tag("long")
 class ReadmeIT {
 
   private static final String UP = "./setkeeper up";
@@ -25,7 +26,6 @@ class ReadmeIT {
   private static final String VERIFY = "mvn verify";
 
   @Test
-  @Tag("long")
   @Needs({Need.MONGOD, Need.RESTIC, Need.MONGOSH})
   void theReadmesDropIsUndoneByThePrintedCommand(@TempDir Path directory) throws IOException {
     List<String> commands = Readme.named("README.md").commands();
