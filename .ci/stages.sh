@@ -102,7 +102,7 @@ first_new_seed() {
 }
 
 # The numbers of fixed and of new seeds that .ci/run plays. .ci/full goes on after them.
-fixed_seeds=1000 new_seeds=100
+fixed_seeds=500 new_seeds=100
 
 simulate() {
   when_idle ./setkeeper simulate --seeds "$fixed_seeds" --seed 1 &&

@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 @Isolated("replaces the standard error")
+@Tag("long")
 class StandInIT {
   @MongoReplicaSet(members = 1, mongod = "standin", database = "warned")
   private interface Plain {}

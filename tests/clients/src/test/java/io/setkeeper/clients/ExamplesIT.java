@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The examples of applications whose tests need a replica set, each in a directory of its own. */
+@Tag("long")
 class ExamplesIT {
   @TempDir private Path directory = Path.of("");
 
@@ -40,7 +41,6 @@ class ExamplesIT {
   }
 
   @Test
-  @Tag("long")
   void thePythonTestsPassBesideAReplicaSet() throws IOException {
     copy("retry-python");
 
@@ -48,7 +48,6 @@ class ExamplesIT {
   }
 
   @Test
-  @Tag("long")
   void theNodeTestsPassBesideAReplicaSet() throws IOException {
     copy("retry-node");
     Run.of(directory, Map.of(), List.of("npm", "install", "--no-audit", "--no-fund")).succeeded();
@@ -57,7 +56,6 @@ class ExamplesIT {
   }
 
   @Test
-  @Tag("long")
   @Needs(Need.MONGOD)
   void theMongooseTestsPassWithATransactionAndAChangeStream() throws IOException {
     copy("mongoose");
@@ -88,7 +86,6 @@ class ExamplesIT {
   }
 
   @Test
-  @Tag("long")
   void twoClassesOfSpringBootShareAContextAndItsSet() throws IOException {
     assertThat(mavenTest("spring-boot"))
         .contains("Tests run: 2")

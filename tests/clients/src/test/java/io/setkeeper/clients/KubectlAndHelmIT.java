@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -195,6 +196,7 @@ class KubectlAndHelmIT {
   /** It runs last, because it leaves its volumes in the sandbox. */
   @Test
   @Order(Integer.MAX_VALUE)
+  @Tag("long")
   void aHelmReleaseIsInstalledScaledAndUninstalledButKeepsItsVolumes() {
     Path kubeconfig = Path.of(set.cli().ok("kubeconfig"));
     Release installed =

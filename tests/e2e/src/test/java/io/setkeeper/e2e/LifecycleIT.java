@@ -302,6 +302,7 @@ class LifecycleIT {
   }
 
   @Test
+  @Tag("long")
   @Order(4)
   void thePrimarysNodeDiesAndThePrintedCommandReplacesItsMember() throws Exception {
     restartingStep(
@@ -325,6 +326,7 @@ class LifecycleIT {
   }
 
   @Test
+  @Tag("long")
   @Order(5)
   void theVolumesGrowUnderTheRunningPodsAlthoughTheCommandIsKilled() throws Exception {
     step(
@@ -408,6 +410,7 @@ class LifecycleIT {
   }
 
   @Test
+  @Tag("long")
   @Order(8)
   void certificatesFromTheCommandAndTheCronJobAreLoadedWithoutARestartOfAMember() throws Exception {
     step(
@@ -508,6 +511,7 @@ class LifecycleIT {
   }
 
   @Test
+  @Tag("long")
   @Order(12)
   void aDroppedCollectionIsReadFromThePastAndRestored() throws Exception {
     restoringStep(
@@ -546,6 +550,7 @@ class LifecycleIT {
   }
 
   @Test
+  @Tag("long")
   @Order(13)
   void aDropAndADeleteManyAreFoundAndUndoneWithThePrintedCommands() throws Exception {
     restoringStep(

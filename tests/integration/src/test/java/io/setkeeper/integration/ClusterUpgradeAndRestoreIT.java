@@ -28,6 +28,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * ShardedRestoreIT} and {@link ShardedSecurityIT} add interruptions and a second shard.
  */
 @Needs({Need.MONGOD, Need.FORMER_MONGOD, Need.RESTIC})
+@Tag("long")
 class ClusterUpgradeAndRestoreIT {
   private static final String TIMEOUT = "--timeout=10m";
   private static final String ARCHIVE_OFTEN = "--backup-archive-every=15s";
@@ -51,7 +52,6 @@ class ClusterUpgradeAndRestoreIT {
   }
 
   @Test
-  @Tag("long")
   void theRestoreOfAnUpgradedClusterHasTheWritesOfBothVersions() {
     up(Need.FORMER_MONGOD, 3, "--backup=" + directory.resolve("repository"), ARCHIVE_OFTEN);
     ConnectionString original = openTheBank();
@@ -64,7 +64,6 @@ class ClusterUpgradeAndRestoreIT {
   }
 
   @Test
-  @Tag("long")
   void theNewMembersOfAShardAndOfTheConfigServersAreSeededAndTakeOver() {
     up(Need.MONGOD, 1, "--backup=" + directory.resolve("repository"), "--backup-pause-writes");
     List<String> names = List.of("shop-shard-0", "shop-config");

@@ -125,6 +125,7 @@ class RestoreModesIT {
   void thePastIsListedWithOnlyTheRepositoryAndItsPassword() {
     set.backups().awaitArchived(time);
     assertThat(setkeeper.ok("backup", "list")).contains("can be restored");
+    assertThat(setkeeper.ok("backup", "acknowledge")).contains("reports no lost backups");
     Cli elsewhere =
         setkeeper
             .bare()

@@ -88,6 +88,13 @@ class SingleMemberIT {
 
   @Test
   @Order(1)
+  void connectGivesItsCommandAConnectionStringForThisMachine() {
+    assertThat(set.clusterCli().ok("connect", "--", "printenv", "MONGODB_URI"))
+        .containsPattern("mongodb://.*127\\.0\\.0\\.1:\\d+");
+  }
+
+  @Test
+  @Order(1)
   void theSidecarsReportGivesTheSameStatusAsAQueryOfItsMongod() {
     TestSet.patiently("the same status from both sources")
         .untilAsserted(() -> {

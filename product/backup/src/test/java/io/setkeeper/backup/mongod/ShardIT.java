@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The backups of a shard. A socket of the test stands for the config servers of its cluster. */
 @Needs({Need.MONGOD, Need.RESTIC})
 @Timeout(300)
+@Tag("long")
 class ShardIT {
   @TempDir private Path directory = Path.of("");
 
