@@ -72,10 +72,11 @@ public record ProxyAddress(Kind kind, HostPort host, Optional<String> credential
     InetSocketAddress proxy = new InetSocketAddress(host.host(), host.port());
     if (kind == Kind.SOCKS5) {
       Socket socket = new Socket(new Proxy(Proxy.Type.SOCKS, proxy));
-      return Sockets.connected(
-          socket, InetSocketAddress.createUnresolved(server.host(), server.port()), millis);
+      socket.connect(InetSocketAddress.createUnresolved(server.host(), server.port()), millis);
+      return socket;
     }
-    Socket plain = Sockets.connected(new Socket(Proxy.NO_PROXY), proxy, millis);
+    Socket plain = new Socket(Proxy.NO_PROXY);
+    plain.connect(proxy, millis);
     return askForTunnel(kind == Kind.HTTPS ? withTls(plain) : plain, server);
   }
 

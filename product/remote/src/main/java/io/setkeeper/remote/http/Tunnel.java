@@ -110,15 +110,17 @@ public final class Tunnel implements AutoCloseable {
     }
   }
 
+  private Socket connectDirectly() throws IOException {
+    Socket socket = new Socket(Proxy.NO_PROXY);
+    socket.connect(
+        new InetSocketAddress(server.host(), server.port()), Math.toIntExact(TIMEOUT.toMillis()));
+    return socket;
+  }
+
   private Socket connect(Socket client) throws IOException {
     try {
       Socket upstream =
-          proxy.isPresent()
-              ? proxy.get().connect(server, TIMEOUT)
-              : Sockets.connected(
-                  new Socket(Proxy.NO_PROXY),
-                  new InetSocketAddress(server.host(), server.port()),
-                  Math.toIntExact(TIMEOUT.toMillis()));
+          proxy.isPresent() ? proxy.get().connect(server, TIMEOUT) : connectDirectly();
       failure = Optional.empty();
       return upstream;
     } catch (IOException e) {
