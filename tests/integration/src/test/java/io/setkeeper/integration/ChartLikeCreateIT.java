@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,6 +57,22 @@ class ChartLikeCreateIT {
         .containsKey("StatefulSet shop-router")
         .containsExactlyInAnyOrderEntriesOf(
             essentials(created(directory, "--cert-manager", "--shards=2")));
+  }
+
+  @Test
+  @Tag("long")
+  void theMonitoringObjectsAreTheSame(@TempDir Path directory) throws IOException {
+    Map<String, Object> chart =
+        essentials(
+            rendered(
+                "--set=tls.certManager=true",
+                "--set=monitoring.metrics=true,monitoring.alerts=true,monitoring.board=true"));
+    chart.remove("Secret shop-app");
+
+    assertThat(chart)
+        .containsKeys("PodMonitor shop", "PrometheusRule shop", "NetworkPolicy shop-metrics")
+        .containsExactlyInAnyOrderEntriesOf(
+            essentials(created(directory, "--cert-manager", "--monitoring")));
   }
 
   private static List<JsonNode> created(Path directory, String first, String second)
@@ -111,7 +128,8 @@ class ChartLikeCreateIT {
                         .toList());
             case "NetworkPolicy" -> it.at("/spec/ingress");
             case "Service" -> it.at("/spec/ports");
-            case "Certificate", "Issuer" -> it.path("spec");
+            case "Certificate", "Issuer", "PrometheusRule" -> it.path("spec");
+            case "PodMonitor" -> it.at("/spec/podMetricsEndpoints");
             default ->
                 Json.MAPPER.readTree(
                     it.path("rules").toString().replace("\"" + template + "-", "\"TEMPLATE-"));
