@@ -95,11 +95,11 @@ final class Revocations {
   /** Whether a user of the restored data, which has these grants, is revoked. */
   boolean isRevoked(BsonDocument user, Grants restored) {
     String key = UserSnapshot.key(user);
-    return hasLostItsPassword(user)
+    return isDroppedOrHasAnotherPassword(user)
         || laterGrants.stream().anyMatch(it -> restored.hasLost(key, it));
   }
 
-  private boolean hasLostItsPassword(BsonDocument user) {
+  private boolean isDroppedOrHasAnotherPassword(BsonDocument user) {
     String key = UserSnapshot.key(user);
     List<String> own = UserSnapshot.passwords(user);
     if (dropped.contains(key)
