@@ -33,7 +33,7 @@ older than the API server, whose version this is.
 {{- if or (eq .Values.keeper.nativeSidecar "always") (and $known (eq .Values.keeper.nativeSidecar "auto")) -}}true{{- end }}
 {{- end }}
 
-{{/* How mongod uses TLS. A release of a chart without `tls.mode` may be upgraded with its old values. */}}
+{{/* How mongod uses TLS. */}}
 {{- define "setkeeper.tlsMode" -}}
 {{- .Values.tls.mode | default "requireTLS" -}}
 {{- end }}

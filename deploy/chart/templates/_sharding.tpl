@@ -9,7 +9,7 @@ the part's own .Values and .Live, and in .Part:
   configDb  the address of the config servers, for the routers
 */}}
 
-{{/* "true" if the release is a sharded cluster. A release of a chart without `sharding` may be upgraded with its old values. */}}
+{{/* "true" if the release is a sharded cluster. */}}
 {{- define "setkeeper.isCluster" -}}
 {{- if (.Values.sharding).shards }}true{{ end -}}
 {{- end }}

@@ -19,7 +19,7 @@ resources:
 {{- end }}
 {{- end }}
 
-{{/* "true" if mongod gets the restart probe. With --reuse-values, an older release has no such value. */}}
+{{/* "true" if mongod gets the restart probe. Only false disables it, and null does not. */}}
 {{- define "setkeeper.restartProbe" -}}
 {{- if and (ne (include "setkeeper.role" .) "router") (ne (toString .Values.mongod.restartProbe) "false") }}true{{ end -}}
 {{- end }}

@@ -1,4 +1,3 @@
-{{- /* A release of a chart without `monitoring` may be upgraded with its old values. */}}
 {{- if (.Values.monitoring).metrics }}{{ include "setkeeper.forEach" (list . "setkeeper.metrics" "config" "shard") }}{{ end }}
 {{- define "setkeeper.metrics" }}
 ---

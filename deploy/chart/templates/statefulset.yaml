@@ -150,7 +150,6 @@ spec:
       {{- if and $isMember (not (include "setkeeper.native" .)) }}
       {{- include "setkeeper.keeper" . | nindent 6 }}
       {{- end }}
-      {{- /* A release of a chart without `backup` may be upgraded with its old values. */}}
       {{- if (.Values.backup).secret }}
       {{- include "setkeeper.backup" . | nindent 6 }}
       {{- end }}

@@ -103,7 +103,7 @@ class ChartTest {
         .isEqualTo(isOff);
   }
 
-  /** A null removes the value, which a release from an older chart lacks too. */
+  /** A null removes the value. */
   @ParameterizedTest
   @CsvSource({
     "replicas: 3, true",

@@ -53,7 +53,7 @@ class MonitoringTest {
   }
 
   @Test
-  void anUpgradeWithTheValuesOfAnOlderChartChangesNothing() {
+  void aNullDisablesAllOfIt() {
     assertThat(render("monitoring=null")).isEqualTo(render());
   }
 

@@ -13,9 +13,6 @@ import java.time.Instant;
 public final class ErrorLog {
   private ErrorLog() {}
 
-  /** The file's name. Earlier versions wrote it into the state directory of the default sandbox. */
-  public static final String NAME = "error.log";
-
   /**
    * Writes the stack trace.
    *
@@ -24,7 +21,7 @@ public final class ErrorLog {
    */
   public static Path write(Exception error, Environment environment) throws IOException {
     Path directory = Files.createDirectories(environment.cacheHome());
-    Path file = directory.resolve(NAME);
+    Path file = directory.resolve("error.log");
     try (PrintWriter log = new PrintWriter(Files.newBufferedWriter(file))) {
       log.println(Instant.now());
       error.printStackTrace(log);

@@ -14,7 +14,6 @@ import io.setkeeper.mongodb.settings.UnusableSettings;
 import io.setkeeper.repository.history.Limit;
 import io.setkeeper.repository.history.RecoveryTarget;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -79,14 +78,8 @@ public record BackupSettings(Map<String, String> environment) {
   public static final String READ_ONLY = "SETKEEPER_RESTORE_READ_ONLY";
 
   /**
-   * A file that is there once the data was restored. It is not in the member's volume, so a new
-   * volume does not get the old data again.
-   */
-  public static final String RESTORED = "SETKEEPER_RESTORED";
-
-  /**
    * The state in the state ConfigMap of the restored set's sidecars. It is empty until there is a
-   * set, and says the same as {@link #RESTORED}.
+   * set. It is not in the member's volume, so a new volume does not get the old data again.
    */
   public static final String RECORDED = "SETKEEPER_RESTORE_RECORD";
 
@@ -261,14 +254,9 @@ public record BackupSettings(Map<String, String> environment) {
         required(environment.containsKey(RESTORE_PART_AS) ? RESTORE_PART_AS : RESTORE_AS));
   }
 
-  /** The file that says that the data was restored. Only sets of earlier versions have it. */
-  public Optional<Path> restored() {
-    return Optional.ofNullable(environment.get(RESTORED)).map(Path::of);
-  }
-
   /** Whether the data was restored, and there is a set with it. */
   public boolean isRestored() {
-    return restored().filter(Files::exists).isPresent() || !value(RECORDED, "").isEmpty();
+    return !value(RECORDED, "").isEmpty();
   }
 
   public boolean isComplete() {

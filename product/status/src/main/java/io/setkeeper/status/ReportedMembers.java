@@ -182,7 +182,7 @@ final class ReportedMembers implements MemberSource {
             StatusCode.REPORT_MISSING.error(
                 "pod/" + Json.name(it),
                 NO_REPORT + ", and you may not query its mongod, so its state is unknown",
-                "If this persists, check that the sidecar's image is current, and that the sidecar reaches the API server. Or ask for more permissions: docs/security/roles.md"));
+                "If this persists, check that the sidecar reaches the API server. Or ask for more permissions: docs/security/roles.md"));
   }
 
   @Override

@@ -1,7 +1,6 @@
 package io.setkeeper.server;
 
 import io.setkeeper.remote.CommandException;
-import io.setkeeper.remote.ErrorLog;
 import io.setkeeper.remote.cluster.Kube;
 import io.setkeeper.remote.kubeconfig.ClientWarmUp;
 import io.setkeeper.sandbox.node.ProcessGroups;
@@ -191,8 +190,7 @@ public record ServerProcess(StateDirectory state, ProcessHandle process) {
   /** Whether a directory is empty, but for what a start that was broken off has left there. */
   private static boolean isUnused(StateDirectory state) throws IOException {
     try (Stream<Path> entries = Files.list(state.path())) {
-      return entries.allMatch(
-          entry -> entry.equals(state.serverLog()) || entry.endsWith(ErrorLog.NAME));
+      return entries.allMatch(state.serverLog()::equals);
     }
   }
 

@@ -121,11 +121,8 @@ class StartupFailureIT {
     assertThat(result.out()).contains("the members' names do not resolve", "sidecars use my.org");
   }
 
-  /** Earlier versions wrote the stack trace of any error into the default sandbox's directory. */
   @Test
-  void aStackTraceInTheStateDirectoryIsNoObstacleAndZeroReplicasAreNoFailure() throws IOException {
-    Files.createDirectories(setkeeper.state());
-    Files.writeString(setkeeper.state().resolve("error.log"), "java.lang.IllegalStateException");
+  void zeroReplicasAreNoFailure() throws IOException {
     Run result = up(SET.replace("replicas: 1", "replicas: 0"));
 
     assertThat(result.exitCode()).as(result.out()).isZero();

@@ -13,7 +13,6 @@ import io.setkeeper.repository.FailureReason;
 import io.setkeeper.repository.RestoreProtocol;
 import io.setkeeper.repository.sharding.ClusterAddresses;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -84,9 +83,6 @@ public record RestoreJob(BackupSettings settings, Path work, Consumer<String> ou
       }
     } else {
       fill(members, volume);
-      if (settings.restored().isPresent()) {
-        Files.writeString(settings.restored().get(), "");
-      }
     }
     volume.finish();
   }

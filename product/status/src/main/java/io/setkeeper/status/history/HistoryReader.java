@@ -29,7 +29,7 @@ final class HistoryReader {
   private static final Duration SLACK = Duration.ofMinutes(2);
 
   private static final String WHY =
-      "The sidecars may be an older version, or lack a permission that their log names:"
+      "The sidecars may lack a permission that their log names:"
           + " docs/operate/history.md#if-the-history-is-missing";
 
   private HistoryReader() {}

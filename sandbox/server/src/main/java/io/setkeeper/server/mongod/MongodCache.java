@@ -18,10 +18,9 @@ import java.util.stream.Stream;
  * <pre>
  * 8.0.17/mongod               from MongoDB's archive
  * 8.0.23-conda-forge/mongod   the directory is a link into conda-forge/: see {@link CondaDirectory}
- * fileSets/HASH/mongod        from earlier versions of Setkeeper
  * </pre>
  *
- * <p>A mongos is beside each mongod, unless an earlier version of Setkeeper has downloaded it.
+ * <p>A mongos is beside each mongod.
  */
 record MongodCache(Path directory) {
   /** The name of the program. */
@@ -59,8 +58,7 @@ record MongodCache(Path directory) {
    * @param reasons receives why the others don't
    */
   List<MongodProgram.Native> working(Consumer<String> reasons) {
-    return Stream.of(directory, directory.resolve("fileSets"))
-        .flatMap(parent -> entries(parent).stream())
+    return entries().stream()
         .map(home -> home.resolve(PROGRAM))
         .filter(SearchPath::isProgram)
         .filter(path -> !UnfinishedDirectory.holds(path))
@@ -69,8 +67,8 @@ record MongodCache(Path directory) {
         .toList();
   }
 
-  private static List<Path> entries(Path parent) {
-    try (Stream<Path> entries = Files.list(parent)) {
+  private List<Path> entries() {
+    try (Stream<Path> entries = Files.list(directory)) {
       return entries.sorted().toList();
     } catch (IOException | UncheckedIOException unreadable) {
       return List.of();

@@ -49,8 +49,7 @@ public final class Mongos {
   private static String remedy(
       MongodProgram.Native mongod, MongoVersion release, Environment environment) {
     return mongod.binary().startsWith(MongodCache.of(environment).directory())
-        ? ("Earlier versions of Setkeeper kept only mongod. Delete the directory %s, and the"
-                + " next start downloads both")
+        ? "Delete the directory %s, and the next start downloads both programs"
             .formatted(mongod.binary().getParent())
         : "Install mongos %s into that directory, or let Setkeeper download both: --mongod %s"
             .formatted(release, release);

@@ -68,7 +68,7 @@ public record UpServer(ServerProcess process, boolean ours) {
   public static UpServer in(StateDirectory directory, Request request, Lifetime lifetime)
       throws InterruptedException {
     UpServer server = findOrStart(directory, request, lifetime);
-    // A server of an earlier version has left the directory as it was.
+    // The directory may have existed, or its mode may have changed since the server started.
     if (!FileTree.makePrivate(directory.path())) {
       request
           .out()

@@ -242,10 +242,9 @@ class MongodDownloadTest {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"fileSets/5f2a/mongod", "8.0.9/mongod"})
-  void aDownloadOfAnEarlierSetkeeperIsStillUsedWithoutAMongos(String path) throws Exception {
-    Path old = directory.resolve("cache/setkeeper/mongodb").resolve(path);
+  @Test
+  void aCachedMongodIsUsedWithoutAMongos() throws Exception {
+    Path old = directory.resolve("cache/setkeeper/mongodb/8.0.9/mongod");
     Files.createDirectories(old.getParent());
     Files.writeString(old, "#!/bin/sh\n" + WORKS + "\n");
     assertThat(old.toFile().setExecutable(true)).isTrue();
