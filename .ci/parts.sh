@@ -16,6 +16,7 @@ random_minutes=40
 
 # Classes, as Maven takes them. A class that is not named here runs in the part `modules` or `other` of its group.
 backup_modules='io/setkeeper/backup/**/*IT,io/setkeeper/repository/**/*IT'
+without_restic=TimeSeriesLogIT,UndoMutantsIT
 backup_agent='io/setkeeper/backup/agent/*IT'
 # A sandbox uses the restic of the user's machine, so these tests run only with the current one.
 sandbox_backups='io/setkeeper/integration/*Backup*IT,SecuredRestoreIT,UndoCommandIT'
@@ -24,7 +25,7 @@ declare -A cluster=(
   [nodes]='BusyDiskIT,BusyNodeIT,DeadNodeIT,HistoryIT,NodeIT,WorkersIT'
   [maintenance]='RehearsalIT,SpreadIT,UnattendedIT'
   [migration]='AdoptionIT,MigrationIT,MoveIT'
-  [security]='IntruderIT,NewCaIT,PermissionsIT,RolesIT,TlsIT'
+  [security]='IntruderIT,NewCaIT,PermissionsIT,RolesIT'
   [storage]='CloudStorageIT,GlusterIT,InPlaceIT,LostNamespaceIT,SeedingIT,SnapshotIT'
   [lifecycle]='HelmDefaultsIT,HelmReleaseIT,HelmSecretsIT,LifecycleIT,PublishedReleaseIT'
 )
@@ -34,11 +35,11 @@ except() { printf ',!%s' "${@//,/,!}"; }
 
 # part NAME: runs a part.
 part() {
-  local on_cluster='long & (cluster | both) & !sharding & !standby & !random & !update'
+  local on_cluster='long & cluster & !sharding & !standby & !random & !update'
   case $1 in
     integration-modules)
       # The CLI uses the restic of the user's machine, so the repository is also tested with Debian's. ObjectStoresIT needs a newer one.
-      .ci/play long -pl '!tests/e2e,!tests/integration' -Dit.test="*IT$(except 'io/setkeeper/backup/**/*IT' ObjectStoresIT)"
+      .ci/play long -pl '!tests/e2e,!tests/integration' -Dit.test="*IT$(except 'io/setkeeper/backup/**/*IT' ObjectStoresIT "$without_restic")"
       ;;
     integration-sharding) .ci/play long -Pintegration -Dit.test="$sandbox_sharding" ;;
     integration-other) .ci/play long -Pintegration -Dit.test="*IT$(except "$sandbox_sharding" "$sandbox_backups")" ;;

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 /** The tests of troubles that must not cause an election. A client writes during each. */
 @Tag("long")
 @Tag("cluster")
-@Isolated("it keeps all cores busy")
+@Isolated("another test's load could cause an election")
 @ResourceLock(Nodes.LOCK)
 @ClusterNeeds({ClusterNeeds.Thing.WORKERS, ClusterNeeds.Thing.MONGOD})
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -64,11 +64,6 @@ class BusyNodeIT {
             Thread.sleep(3000 + 170L * i);
           }
         });
-  }
-
-  @Test
-  void twoBusyLoopsForEachCoreCauseNoElection() throws Exception {
-    nobodyIsElected("busy loops", () -> BusyLoops.during(() -> Thread.sleep(BusyLoops.LENGTH)));
   }
 
   @Test

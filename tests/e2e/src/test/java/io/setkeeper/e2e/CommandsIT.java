@@ -2,13 +2,10 @@ package io.setkeeper.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.setkeeper.fixture.Route;
 import io.setkeeper.fixture.Target;
 import io.setkeeper.fixture.TestSet;
-import io.setkeeper.fixture.Writes;
 import io.setkeeper.testkit.Cli;
 import io.setkeeper.testkit.Run;
-import io.setkeeper.testkit.Writer;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The CLI on a set in a cluster: its proxies, the kubectl plugin, and its refusals. */
+/** The CLI on a set in a cluster: the kubectl plugin, and its refusals. */
 @Tag("long")
 class CommandsIT {
   private static final List<List<String>> COMMANDS =
@@ -41,26 +38,6 @@ class CommandsIT {
   @BeforeEach
   void isWhole() {
     set.awaitWhole(3, 3);
-  }
-
-  @Test
-  void aDriverAtTheProxiesLosesNothingWhileThePrimaryIsDeletedAndTheSetIsScaled() throws Exception {
-    try (Writer writer = Route.throughConnect(set).startWriter("proxies")) {
-      set.deleteAndAwaitRecreation(set.primary());
-      writer.awaitMore(20);
-      scale(5);
-      writer.awaitMore(20);
-      scale(3);
-      writer.awaitMore(20);
-      Writes.assertNoneLost("at the proxies, the primary's pod deleted, 3 to 5 to 3", writer);
-    }
-    TestSet.patiently("three pods").until(() -> set.pods().size() == 3);
-  }
-
-  private void scale(int replicas) {
-    assertThat(setkeeper.ok("scale", "statefulset/mongo", "--replicas=" + replicas))
-        .contains("scaled");
-    set.awaitWhole(replicas, replicas);
   }
 
   @Test

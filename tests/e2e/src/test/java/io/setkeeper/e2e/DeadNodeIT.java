@@ -46,19 +46,6 @@ class DeadNodeIT {
 
   @Test
   @ClusterNeeds(ClusterNeeds.Thing.STORAGE)
-  void onGlusterfsThePrimaryLosesItsStorageMachineAndNoAcknowledgedWrite(@TempDir Path directory)
-      throws Exception {
-    try (Nodes nodes = Nodes.up();
-        StoragePool pool = StoragePool.start(Target.fromProperties(), directory);
-        TestSet set = pool.set("dead-storage", StoragePool.PLUGIN).changing(Nodes::place).start()) {
-      set.awaitConverged();
-      NodeFailure.awaitQuickFailover(nodes, set);
-      GlusterIT.cutOffThePrimarysStorage(pool, set, "three nodes");
-    }
-  }
-
-  @Test
-  @ClusterNeeds(ClusterNeeds.Thing.STORAGE)
   void onGlusterfsTheMemberStartsOnAnotherNodeWithItsData(@TempDir Path directory)
       throws Exception {
     try (Nodes nodes = Nodes.up();

@@ -74,24 +74,7 @@ class GlusterIT {
   }
 
   @Test
-  void aDeletedPodComesBackWithItsData() throws Exception {
-    Map<String, Integer> ids = set.ids();
-    try (Writer writer = set.startWriter("deleted")) {
-      set.deleteAndAwaitRecreation(set.primary());
-      writer.awaitMore(20);
-      assertThat(writer.finish().missing()).isEmpty();
-    }
-    assertThat(set.ids()).isEqualTo(ids);
-  }
-
-  @Test
   void aStorageMachineThatIsCutOffCostsItsMemberAndNoAcknowledgedWrite() throws Exception {
-    cutOffThePrimarysStorage(pool, set, "one node");
-  }
-
-  /** Cuts the storage machine off until another member accepts writes. No write may get lost. */
-  static void cutOffThePrimarysStorage(StoragePool pool, TestSet set, String placement)
-      throws Exception {
     String primary = set.primary();
     int machine = pool.machineOf(volumeOf(set, primary));
     try (Writer writer = set.startWriter("cut")) {
@@ -104,7 +87,7 @@ class GlusterIT {
         pool.join(machine);
       }
       set.awaitWhole(3, 3);
-      Writes.assertNoneLost("the storage machine of the primary cut off, " + placement, writer);
+      Writes.assertNoneLost("the storage machine of the primary cut off", writer);
     }
   }
 

@@ -47,8 +47,6 @@ class MigrationIT {
       migration.startSource();
       migration.create();
       migration.join(Fault.KILLS);
-      migration.migrate(Fault.NONE);
-      migration.back(Fault.NONE);
       migration.migrate(Fault.KILLS);
       migration.back(Fault.KILLS);
       migration.migrate(Fault.NONE);

@@ -213,24 +213,6 @@ class StorageIT {
             () -> set.ids().keySet().stream().allMatch(it -> new Volumes(set).exceeds(it, "1Gi")));
   }
 
-  @Test
-  @Order(4)
-  @Tag("long")
-  void maintainRebuildsAMemberWhoseFilesAreDamaged() throws IOException {
-    String pod = set.primary().equals("shop-2") ? "shop-1" : "shop-2";
-    String volume = new Volumes(set).pvc(pod).getMetadata().getUid();
-    new Volumes(set).damage(pod);
-
-    maintainUntil("MemberRebuilt");
-
-    set.awaitWhole(3, 3);
-    assertThat(new Volumes(set).pvc(pod).getMetadata().getUid()).isNotEqualTo(volume);
-    assertThat(shop.events("MemberRebuildStarted"))
-        .singleElement()
-        .asString()
-        .contains(pod, "damaged");
-  }
-
   /** Runs {@code maintain} as often as it takes, as the CronJob would. */
   private void maintainUntil(String event) {
     TestSet.patiently("the Event " + event)

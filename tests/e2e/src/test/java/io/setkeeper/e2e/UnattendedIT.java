@@ -134,7 +134,8 @@ class UnattendedIT {
     set.awaitWhole(3, 3);
     assertThat(volumes.pvc(pod).getMetadata().getUid()).isNotEqualTo(volume);
     assertThat(shop.events("MemberRebuildStarted"))
-        .anyMatch(it -> it.contains(pod) && it.contains(cause));
+        .filteredOn(it -> it.contains(pod) && it.contains(cause))
+        .hasSize(1);
   }
 
   /**

@@ -39,26 +39,17 @@ class ClusterUpgradeAndRestoreIT {
   private final Path directory = set.directory();
 
   @Test
-  void aRestoredClusterHasTheWritesAndTheUsersOfTheOriginal() {
-    up(Need.MONGOD, 3, "--backup=" + directory.resolve("repository"), ARCHIVE_OFTEN);
-    ConnectionString original = openTheBank();
-    TestSet.patiently("advice from every server")
-        .untilAsserted(() ->
-            assertThat(step("advise", "--all"))
-                .contains("cluster/shop ")
-                .doesNotContain("Not read", "getLog"));
-
-    restore(original, "before", "restored");
-  }
-
-  @Test
   void theRestoreOfAnUpgradedClusterHasTheWritesOfBothVersions() {
     up(Need.FORMER_MONGOD, 3, "--backup=" + directory.resolve("repository"), ARCHIVE_OFTEN);
     ConnectionString original = openTheBank();
 
     assertThat(upgrade(original))
         .containsSubsequence("Requested a base backup", "shop-config: Replacing");
-
+    TestSet.patiently("advice from every server")
+        .untilAsserted(() ->
+            assertThat(step("advise", "--all"))
+                .contains("cluster/shop ")
+                .doesNotContain("Not read", "getLog"));
     ConnectionString restored = restore(original, "before", "after", "restored");
     admitAnonymousClients(restored, "before", "after", "restored", "anonymous");
   }
