@@ -51,8 +51,8 @@ part() {
       ;;
     cluster-storage) with_current_restic .ci/e2e --tags "$on_cluster" -Dit.test="${cluster[storage]}" ;;
     cluster-*) .ci/e2e --tags "$on_cluster" -Dit.test="${cluster[${1#*-}]}" ;;
-    lifecycle-chart) .ci/e2e -Dit.test=LifecycleIT -De2e.lifecycle=chart ;;
-    lifecycle-migrated) .ci/e2e -Dit.test=LifecycleIT -De2e.lifecycle=bitnami ;;
+    lifecycle-chart) .ci/e2e --tags chart -Dit.test=LifecycleIT -De2e.lifecycle=chart ;;
+    lifecycle-migrated) .ci/e2e --tags migrated -Dit.test=LifecycleIT -De2e.lifecycle=bitnami ;;
     lifecycle-sharded-short) .ci/e2e --tags '!long' -Dit.test=LifecycleIT -De2e.lifecycle=sharded ;;
     lifecycle-sharded-long) .ci/e2e --tags long -Dit.test=LifecycleIT -De2e.lifecycle=sharded ;;
     sandbox) .ci/e2e --sandbox ;;

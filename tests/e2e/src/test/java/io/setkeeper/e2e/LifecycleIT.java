@@ -47,6 +47,10 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * sharded cluster. With {@code bitnami} or {@code machines}, it is migrated from that {@link
  * MigrationSource}.
  *
+ * <p>A step with the tag {@code chart} changes the release's values or Secrets. One with the tag
+ * {@code migrated} depends on the members, users or key that a migration has left. These variants
+ * need no other steps.
+ *
  * <p>All the time, a {@link SocketWatch} tries the sockets in the pods without credentials.
  *
  * <p>No step needs an earlier one, so each can also run alone, on a new set.
@@ -181,6 +185,8 @@ class LifecycleIT {
   }
 
   @Test
+  @Tag("chart")
+  @Tag("migrated")
   @Order(1)
   void aPodWithOnlyItsConnectionSecretCommitsOverTlsAndOthersAreRefused() throws Exception {
     step(
@@ -223,6 +229,8 @@ class LifecycleIT {
 
   @Test
   @Tag("long")
+  @Tag("chart")
+  @Tag("migrated")
   @Order(2)
   void itScalesToFiveAndBackAndTheRemainingMembersKeepTheirIds() throws Exception {
     step(
@@ -303,6 +311,7 @@ class LifecycleIT {
 
   @Test
   @Tag("long")
+  @Tag("migrated")
   @Order(4)
   void thePrimarysNodeDiesAndThePrintedCommandReplacesItsMember() throws Exception {
     restartingStep(
@@ -327,6 +336,7 @@ class LifecycleIT {
 
   @Test
   @Tag("long")
+  @Tag("chart")
   @Order(5)
   void theVolumesGrowUnderTheRunningPodsAlthoughTheCommandIsKilled() throws Exception {
     step(
@@ -348,6 +358,8 @@ class LifecycleIT {
   }
 
   @Test
+  @Tag("chart")
+  @Tag("migrated")
   @Order(6)
   void theApplicationsPasswordIsRotatedInSpiteOfInterruptions() throws Exception {
     step("application's password", this::rotateTheApplicationsPassword);
@@ -355,6 +367,8 @@ class LifecycleIT {
 
   @Test
   @Tag("long")
+  @Tag("chart")
+  @Tag("migrated")
   @Order(7)
   void theKeyFileAndTheSidecarsPasswordAreRotatedInSpiteOfInterruptions() throws Exception {
     restartingStep(
@@ -427,6 +441,7 @@ class LifecycleIT {
 
   @Test
   @Tag("long")
+  @Tag("chart")
   @Order(9)
   void theCaIsReplacedWithOneRestartOfTheApplication() throws Exception {
     restartingStep(
@@ -481,6 +496,7 @@ class LifecycleIT {
 
   @Test
   @Tag("long")
+  @Tag("chart")
   @Order(11)
   @ClusterNeeds(ClusterNeeds.Thing.RELEASES)
   void anInterruptedUpgradeResumesAndBackupsWorkWithTheNewVersion() throws Exception {
@@ -582,6 +598,8 @@ class LifecycleIT {
   }
 
   @Test
+  @Tag("chart")
+  @Tag("migrated")
   @Order(14)
   void theNamespaceAndItsBucketAreLostAndTheSetReturnsFromTheSecondRepository() throws Exception {
     restoringStep(
@@ -711,6 +729,7 @@ class LifecycleIT {
 
   @Test
   @Tag("long")
+  @Tag("chart")
   @Order(15)
   void anInPlaceRestoreIsResumedAfterAKillAndKeepsTheConnectionSecret() throws Exception {
     restartingStep(
@@ -749,6 +768,7 @@ class LifecycleIT {
 
   @Test
   @Tag("long")
+  @Tag("chart")
   @Order(16)
   void theBackupsMoveToAnotherBucketWithTheirHistoryAlthoughTheCommandIsKilled() throws Exception {
     restartingStep(
