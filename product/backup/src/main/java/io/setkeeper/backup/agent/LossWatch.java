@@ -181,6 +181,10 @@ final class LossWatch {
     if (term == present && reload.filter(clock.instant()::isAfter).isEmpty()) {
       return;
     }
+    if (term != present) {
+      // If the sidecar fails now, an earlier term's checkpoint names what was deleted since.
+      inherited = Optional.empty();
+    }
     Optional<BackupCheckpoint> last =
         BackupCheckpoint.parse(sidecar.apply(SidecarPaths.CHECKPOINT, ""));
     Optional<BackupLoss> found = last.flatMap(BackupCheckpoint::loss);

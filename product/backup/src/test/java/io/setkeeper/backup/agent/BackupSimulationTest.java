@@ -29,6 +29,11 @@ class BackupSimulationTest {
     }
   }
 
+  @Test
+  void aTakeoverWithoutTheApiServerDoesNotUseTheCheckpointOfAnEarlierTerm() {
+    assertThat(run(718_156_901, Optional.empty())).isEmpty();
+  }
+
   @ParameterizedTest
   @EnumSource
   void aMutantViolatesItsInvariant(Mutant mutant) {
