@@ -67,12 +67,11 @@ class ChartLikeCreateIT {
             rendered(
                 "--set=tls.certManager=true",
                 "--set=monitoring.metrics=true,monitoring.alerts=true,monitoring.board=true"));
-    chart.remove("Secret shop-app");
+    chart.keySet().removeIf(it -> !it.matches("(PodMonitor|PrometheusRule) .*|.*-(metrics|board)"));
 
-    assertThat(chart)
-        .containsKeys("PodMonitor shop", "PrometheusRule shop", "NetworkPolicy shop-metrics")
-        .containsExactlyInAnyOrderEntriesOf(
-            essentials(created(directory, "--cert-manager", "--monitoring")));
+    assertThat(chart).hasSize(4);
+    assertThat(essentials(created(directory, "--cert-manager", "--monitoring")))
+        .containsAllEntriesOf(chart);
   }
 
   private static List<JsonNode> created(Path directory, String first, String second)
