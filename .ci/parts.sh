@@ -25,7 +25,7 @@ declare -A cluster=(
   [nodes]='BusyDiskIT,BusyNodeIT,DeadNodeIT,HistoryIT,NodeIT,WorkersIT'
   [maintenance]='RehearsalIT,SpreadIT,UnattendedIT'
   [migration]='AdoptionIT,MigrationIT,MoveIT'
-  [security]='IntruderIT,NewCaIT,PermissionsIT,RolesIT'
+  [security]='IntruderIT,NewCaIT,PermissionsIT,RolesIT,TlsIT'
   [storage]='CloudStorageIT,GlusterIT,InPlaceIT,LostNamespaceIT,SeedingIT,SnapshotIT'
   [lifecycle]='HelmDefaultsIT,HelmReleaseIT,HelmSecretsIT,LifecycleIT,PublishedReleaseIT'
 )
@@ -35,7 +35,7 @@ except() { printf ',!%s' "${@//,/,!}"; }
 
 # part NAME: runs a part.
 part() {
-  local on_cluster='long & cluster & !sharding & !standby & !random & !update'
+  local on_cluster='long & (cluster | both) & !sharding & !standby & !random & !update'
   case $1 in
     integration-modules)
       # The CLI uses the restic of the user's machine, so the repository is also tested with Debian's. ObjectStoresIT needs a newer one.

@@ -47,7 +47,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * sharded cluster. With {@code bitnami} or {@code machines}, it is migrated from that {@link
  * MigrationSource}.
  *
- * <p>A step with the tag {@code chart} changes the release's values or Secrets. One with the tag
+ * <p>A step with the tag {@code chart} depends on the chart's objects or values. One with the tag
  * {@code migrated} depends on the members, users or key that a migration has left. These variants
  * need no other steps.
  *
@@ -425,6 +425,7 @@ class LifecycleIT {
 
   @Test
   @Tag("long")
+  @Tag("chart")
   @Order(8)
   void certificatesFromTheCommandAndTheCronJobAreLoadedWithoutARestartOfAMember() throws Exception {
     step(

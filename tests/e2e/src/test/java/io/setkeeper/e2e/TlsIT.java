@@ -32,6 +32,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("long")
+@Tag("both")
 @Order(0)
 class TlsIT {
   private static final String SECRET = "mongo-tls";
