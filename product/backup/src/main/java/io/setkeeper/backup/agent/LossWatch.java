@@ -32,7 +32,8 @@ import org.slf4j.LoggerFactory;
  * <p>Why our own deletions are no loss: only what the retention keeps is expected, and no base
  * backup that may still be discarded. The retention deletes only after a checkpoint without its
  * snapshots is stored. {@link UnsettledBackups} covers the deletions of the process before this
- * one. A prune deletes no snapshot. A request that fails says nothing.
+ * one. It needs that process's checkpoint, so no snapshot counts as lost until the checkpoint has
+ * been read. A prune deletes no snapshot. A request that fails says nothing.
  */
 final class LossWatch {
   private static final Logger LOG = LoggerFactory.getLogger(LossWatch.class);
@@ -241,7 +242,7 @@ final class LossWatch {
     List<String> gone = before.ids().stream().filter(id -> !names.contains(id)).toList();
     if (!gone.isEmpty() || inherited.isPresent()) {
       due = clock.instant().plus(CONFIRMATION);
-      if (doubts++ == 0) {
+      if (term != catalog.term() || doubts++ == 0) {
         return;
       }
       settle("snapshots", gone, doubts > LASTING ? store.list() : store.listStrictly());

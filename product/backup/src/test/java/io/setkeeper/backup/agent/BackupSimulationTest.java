@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BackupSimulationTest {
   /** The search begins at the first seed that finds a deletion without a checkpoint. */
@@ -29,9 +30,10 @@ class BackupSimulationTest {
     }
   }
 
-  @Test
-  void aTakeoverWithoutTheApiServerDoesNotUseTheCheckpointOfAnEarlierTerm() {
-    assertThat(run(718_156_901, Optional.empty())).isEmpty();
+  @ParameterizedTest
+  @ValueSource(longs = {718_156_901, 3_195_841_277L})
+  void aTakeoverWithoutTheApiServerReportsNoFalseLoss(long seed) {
+    assertThat(run(seed, Optional.empty())).isEmpty();
   }
 
   @ParameterizedTest
