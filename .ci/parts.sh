@@ -87,12 +87,14 @@ with_version() {
 
 # Runs the unit tests that take their seeds from one of these options.
 properties() {
-  local tests seeds=(-Dproperty.firstSeed="$SRANDOM" -Dmaintenance.seeds=50 -Dbackup.seeds=5000)
+  local tests core seeds=(-Dproperty.firstSeed="$SRANDOM" -Dmaintenance.seeds=50 -Dbackup.seeds=5000)
   tests=$(grep -rlE --include='*Test.java' 'Property\.sample|"(property\.firstSeed|maintenance\.seeds)"' cli/src/test ./*/*/src/test |
     sed 's|.*/src/test/java/||' | paste -sd ,)
   echo "The seeds of this run: ${seeds[*]}"
   rm -rf cli/target/*-reports ./*/*/target/*-reports
+  # The threads of the backup simulation take turns, which is four times as fast on one core.
+  core=$(awk '/^Cpus_allowed_list/ { print $2 + 0 }' /proc/self/status)
   # Maven would skip the modules after a failed one, so .ci/report decides. jar:jar tells later modules where each jar is.
-  SETKEEPER_CHECKS=no mvn -B -q -Dtest="$tests" -Dsurefire.failIfNoSpecifiedTests=false -Dmaven.test.failure.ignore "${seeds[@]}" \
+  SETKEEPER_CHECKS=no taskset -c "$core" mvn -B -q -Dtest="$tests" -Dsurefire.failIfNoSpecifiedTests=false -Dmaven.test.failure.ignore "${seeds[@]}" \
     initialize jar:jar jar:test-jar@fixtures surefire:test && .ci/report cli/target ./*/*/target
 }
