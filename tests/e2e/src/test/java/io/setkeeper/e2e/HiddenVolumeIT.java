@@ -27,9 +27,10 @@ class HiddenVolumeIT {
           Document.parse("{insert: 'kept', documents: [{_id: 1}], writeConcern: {w: 3}}"));
       List<String> old = set.uids();
 
-      // The data is in the container's own volume, and the PVC has only the mount points.
-      String script = "find /data -xdev -name WiredTiger; find /data/db -name WiredTiger -uid 999";
-      assertThat(exec(set, script).strip()).isEqualTo("/data/db/WiredTiger");
+      // The data is in the container's own volume, which is mounted over the PVC.
+      assertThat(exec(set, "cat /proc/self/mounts")).containsSubsequence(" /data ", " /data/db ");
+      assertThat(exec(set, "find /data -name WiredTiger -uid 999").strip())
+          .isEqualTo("/data/db/WiredTiger");
       assertThat(set.clusterCli().run("status").out())
           .contains("mounted above /data/db", "mongodump");
       for (String command : List.of("replace pod/mongo-1", "spread", "auth on")) {
