@@ -27,6 +27,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /**
  * The tests of {@code setkeeper tls} and {@code rotate certificates}. A set gets TLS, gets other
  * certificates, requires TLS, and gives it back. Then it gets TLS with a CA of its own.
+ *
+ * <p>The changes of the CA run only on a sandbox, because {@link NewCaIT} and {@link LifecycleIT}
+ * change it on a real cluster.
  */
 @ClusterNeeds(ClusterNeeds.Thing.MONGOD)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -88,6 +91,7 @@ class TlsIT {
   }
 
   @Test
+  @Tag("sandbox")
   @Order(3)
   void theMembersGetAnotherCaInSpiteOfInterruptions() throws Exception {
     authority = Authority.rsa();
@@ -109,6 +113,7 @@ class TlsIT {
   }
 
   @Test
+  @Tag("sandbox")
   @Order(4)
   @ClusterNeeds(ClusterNeeds.Thing.LOCAL_PODS)
   void clientsWithoutTlsAreShutOutOnRequestAndLetInAgain() throws Exception {
@@ -196,6 +201,7 @@ class TlsIT {
   }
 
   @Test
+  @Tag("sandbox")
   @Order(10)
   void aLostCaIsReplacedInTwoCalls() throws Exception {
     set.client().secrets().inNamespace(set.namespace()).withName("mongo-ca").delete();
