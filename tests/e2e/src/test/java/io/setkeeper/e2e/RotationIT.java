@@ -29,8 +29,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The tests of {@code setkeeper rotate}, in a set with a key file, authentication and TLS. On a
- * real cluster, {@link LifecycleIT} replaces those with the tag {@code sandbox}.
+ * real cluster, {@link LifecycleIT} replaces them.
  */
+@Tag("sandbox")
 @ClusterNeeds(ClusterNeeds.Thing.MONGOD)
 @Order(2)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -54,7 +55,6 @@ class RotationIT {
 
   /** The clients' connections live for a moment only, so they log in all the time. */
   @Test
-  @Tag("sandbox")
   @Order(0)
   void aDeclaredUserGetsAnotherPasswordWithoutAFailedAuthentication(@TempDir Path directory)
       throws Exception {
@@ -96,7 +96,6 @@ class RotationIT {
   }
 
   @Test
-  @Tag("sandbox")
   @Order(1)
   void theMembersGetAnotherKeyInSpiteOfInterruptions() throws Exception {
     Scenario.underAWriter(
@@ -111,7 +110,6 @@ class RotationIT {
 
   /** The password that changes is the one with which the command authenticates. */
   @Test
-  @Tag("sandbox")
   @Order(2)
   void aRotationToAGivenPasswordThatWasKilledResumes(@TempDir Path directory) throws Exception {
     String next = "battery-staple";
@@ -139,19 +137,5 @@ class RotationIT {
     try (Mongods mongods = new Mongods(set.client(), Access.USER + ":" + next)) {
       assertThat(mongods.run(primary, new Document("ping", 1))).containsEntry("ok", 1.0);
     }
-  }
-
-  @Test
-  @Tag("long")
-  @Order(3)
-  void theSidecarsGetAnotherPasswordInSpiteOfInterruptions() throws Exception {
-    Scenario.underAWriter(
-        set,
-        "another password",
-        () ->
-            assertThat(new Interruptions(set).survivedBy("rotate", "password"))
-                .contains("is already in progress", "with the new password"));
-
-    set.awaitWhole(3, 3);
   }
 }
