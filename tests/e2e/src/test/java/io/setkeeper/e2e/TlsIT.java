@@ -28,8 +28,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * The tests of {@code setkeeper tls} and {@code rotate certificates}. A set gets TLS, gets other
  * certificates, requires TLS, and gives it back. Then it gets TLS with a CA of its own.
  *
- * <p>The changes of the CA run only on a sandbox, because {@link NewCaIT} and {@link LifecycleIT}
- * change it on a real cluster.
+ * <p>A step with the tag {@code sandbox} replaces or reloads the pods as another step, or {@link
+ * LifecycleIT}, does on a real cluster.
  */
 @ClusterNeeds(ClusterNeeds.Thing.MONGOD)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -91,7 +91,6 @@ class TlsIT {
   }
 
   @Test
-  @Tag("sandbox")
   @Order(3)
   void theMembersGetAnotherCaInSpiteOfInterruptions() throws Exception {
     authority = Authority.rsa();

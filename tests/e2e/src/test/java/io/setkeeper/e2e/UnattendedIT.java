@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * Eighteen minutes of the reference set in which its owner types nothing. Its certificates last 9
+ * Twenty minutes of the reference set in which its owner types nothing. Its certificates last 12
  * minutes, an import outgrows its volumes, one member's files are damaged, and another falls off
  * the oplog. Only the CronJob of {@code create} looks after it.
  */
@@ -35,10 +35,10 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ClusterNeeds({ClusterNeeds.Thing.WORKERS, ClusterNeeds.Thing.MONGOD, ClusterNeeds.Thing.BACKUPS})
 @ResourceLock(Nodes.LOCK)
 class UnattendedIT {
-  private static final Duration LENGTH = Duration.ofMinutes(18);
+  private static final Duration LENGTH = Duration.ofMinutes(20);
   private static final Duration PATIENCE = Duration.ofMinutes(30);
   private static final String OPTIONS =
-      "--storage-class sized --storage 1Gi --max-storage 4Gi --expansion-interval 2m --auto-rebuild --certificate-lifetime 9m --maintenance-schedule '* * * * *'";
+      "--storage-class sized --storage 1Gi --max-storage 4Gi --expansion-interval 2m --auto-rebuild --certificate-lifetime 12m --maintenance-schedule '* * * * *'";
   private static final int IMPORTED_DOCUMENT_BYTES = 192 * 1024;
 
   private final Target target = Target.fromProperties();
