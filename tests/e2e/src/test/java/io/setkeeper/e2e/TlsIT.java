@@ -28,8 +28,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * The tests of {@code setkeeper tls} and {@code rotate certificates}. A set gets TLS, gets other
  * certificates, requires TLS, and gives it back. Then it gets TLS with a CA of its own.
  *
- * <p>A step with the tag {@code sandbox} replaces or reloads the pods as another step, or {@link
- * LifecycleIT}, does on a real cluster.
+ * <p>Some steps run only on a sandbox. On a real cluster, the other steps and {@link LifecycleIT}
+ * cover the same restarts and reloads.
  */
 @ClusterNeeds(ClusterNeeds.Thing.MONGOD)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
