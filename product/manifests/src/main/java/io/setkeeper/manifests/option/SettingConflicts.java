@@ -1,5 +1,7 @@
 package io.setkeeper.manifests.option;
 
+import io.setkeeper.manifests.template.OptionTable;
+import io.setkeeper.manifests.template.OptionTable.OptionRow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +41,7 @@ final class SettingConflicts {
   /** The first conflict among all settings in effect, by their names. */
   static Optional<Conflict> first(Map<String, Setting> settings) {
     SettingConflicts search = new SettingConflicts(settings);
+    search.exclusionsOfTheTable();
     search.tls();
     search.authentication();
     search.log();
@@ -46,7 +49,22 @@ final class SettingConflicts {
     return search.found.stream().findFirst();
   }
 
+  /** mongod refuses these pairs even if a line of the config file sets one of them to false. */
+  private void exclusionsOfTheTable() {
+    for (OptionRow row : OptionTable.options()) {
+      for (String flag : row.flagsAfter("not")) {
+        Setting other = settings.get(flag.substring(2));
+        if (other != null) {
+          refuse(
+              Optional.ofNullable(settings.get(row.flag().substring(2))),
+              "excludes " + other.written());
+        }
+      }
+    }
+  }
+
   private void tls() {
+    // mongod refuses this pair in about half of its starts.
     exclude("sslMode", "tlsMode");
     Optional<Setting> mode = tlsMode();
     if (mode.isEmpty()) {
@@ -95,7 +113,6 @@ final class SettingConflicts {
           "needs a --clusterAuthMode that accepts certificates");
     }
     exclude("tlsClusterAuthX509Attributes", "tlsClusterAuthX509ExtensionValue");
-    exclude("noauth", "keyFile");
   }
 
   private void log() {

@@ -104,7 +104,9 @@ public final class SettingFaults {
   /** An older version accepts a removed value, and its data may depend on that. */
   private void checkValue(Setting setting) {
     if ((hasMoreOptions && setting.name().equals("storageEngine"))
-        || RemovedOptions.of("--" + setting.name(), setting.value()).isPresent()) {
+        || RemovedOptions.of("--" + setting.name(), setting.value())
+            .filter(it -> it.isValue() || tested.isEmpty())
+            .isPresent()) {
       return;
     }
     SettingTable.named(setting.name())

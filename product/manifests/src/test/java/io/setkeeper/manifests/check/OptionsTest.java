@@ -76,6 +76,8 @@ class OptionsTest {
           --transitionToAuth                            | and no --keyFile
           --tlsMode=required                            | must be one of disabled, allowTLS
           --tlsMode=requireTLS                          | needs --tlsCertificateKeyFile
+          --tlsMode=disabled, --sslMode=disabled        | --sslMode excludes --tlsMode
+          --enableMajorityReadConcern=x                 | must be one of true
           --wiredTigerCacheSizeGB=0.1                   | must be between 0.25 and 10000
           --logRotate=reopen                            | needs --logappend
           --setParameter=cursorTimeoutMillis=10m        | needs a whole number
@@ -208,6 +210,20 @@ class OptionsTest {
     assertThat(
             findings(Runs.withConfigFile(text, "net: {tls: {mode: x, certificateKeyFile: /pem}}")))
         .isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--noobjcheck, objcheck = true, --noobjcheck excludes objcheck",
+    "--objcheck, noobjcheck = false, noobjcheck excludes --objcheck",
+    "--syslog, 'systemLog: {destination: file, path: /log}', --syslog excludes systemLog.path"
+  })
+  void theConfigFileCanExcludeAnOption(String argument, String file, String problem) {
+    assertThat(findings(Runs.withConfigFile(with(argument), file)))
+        .singleElement()
+        .asString()
+        .startsWith("ERROR")
+        .contains(problem);
   }
 
   @ParameterizedTest

@@ -49,10 +49,14 @@ record OptionCase(List<String> words, String file) {
           Map.entry("security.authenticationMechanisms", "SCRAM-SHA-256"),
           Map.entry("net.maxIncomingConnectionsOverride", "127.0.0.1"));
 
-  /** Settings that depend on each other. A combination has at most one of each line. */
+  /**
+   * Settings that depend on each other. A combination has at most one of each line, so never both
+   * {@code tlsMode} and {@code sslMode}, which mongod refuses only in some starts.
+   */
   private static final List<List<String>> RELATED =
       Stream.of(
-              "tlsMode=disabled tlsMode=allowTLS tlsMode=preferTLS tlsMode=requireTLS",
+              "tlsMode=disabled tlsMode=allowTLS tlsMode=preferTLS tlsMode=requireTLS"
+                  + " sslMode=requireSSL",
               "tlsCertificateKeyFile=member.pem",
               "tlsCAFile=ca.crt",
               "keyFile=key",
@@ -63,7 +67,7 @@ record OptionCase(List<String> words, String file) {
               "tlsClusterFile=member.pem tlsClusterCAFile=ca.crt tlsCRLFile=revoked.crl"
                   + " tlsAllowInvalidCertificates tlsAllowConnectionsWithoutCertificates"
                   + " tlsDisabledProtocols=TLS1_0 setParameter=tlsUseSystemCA=true"
-                  + " tlsClusterAuthX509Attributes=CN=member sslMode=requireSSL sslCAFile=ca.crt",
+                  + " tlsClusterAuthX509Attributes=CN=member sslCAFile=ca.crt",
               "shardsvr configsvr sharding.clusterRole=shardsvr sharding.clusterRole=configsvr",
               "logpath=log logappend logRotate=reopen systemLog.destination=file profile=1"
                   + " operationProfiling.mode=all replication.replSetName=rs0 notablescan")
