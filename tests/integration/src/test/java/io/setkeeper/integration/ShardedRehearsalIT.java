@@ -39,10 +39,12 @@ class ShardedRehearsalIT {
     Cli setkeeper = set.cli();
     Path files = set.directory().resolve("shop");
     setkeeper.bare().ok("create", "shop", "--shards=2", "--routers=1", "-o", files.toString());
+    Shell inFiles = new Shell(setkeeper, files);
+    // Only the first shard gets the faults, and needs three members.
+    inFiles.ok("sed -i 's/^  replicas: 3$/  replicas: 1/' shop-config.yaml shop-shard-1.yaml");
     // grep must find what the files have.
-    new Shell(setkeeper, files)
-        .ok(
-            "sed -i -E 's/^( +- )\"?--replSet/\\1--wiredTigerCollectionBlockCompressor=none\\n&/' *.yaml");
+    inFiles.ok(
+        "sed -i -E 's/^( +- )\"?--replSet/\\1--wiredTigerCollectionBlockCompressor=none\\n&/' *.yaml");
     setkeeper.up(
         "-f",
         files.resolve("private/secrets.yaml").toString(),

@@ -91,7 +91,9 @@ class ShardedRestoreIT {
     Path files = set.directory().resolve("shop");
     Path secrets = files.resolve("private/secrets.yaml");
 
-    setkeeper.bare().ok("create", "shop", "--shards=2", "--routers=1", "-o", files.toString());
+    setkeeper
+        .bare()
+        .ok("create", "shop", "--shards=2", "--replicas=1", "--routers=1", "-o", files.toString());
 
     Files.writeString(
         secrets, Files.readString(secrets).replaceAll("( password): .*", "$1: sesame"));
