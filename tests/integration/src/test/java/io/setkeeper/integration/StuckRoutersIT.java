@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import com.mongodb.MongoExecutionTimeoutException;
 import com.mongodb.MongoNodeIsRecoveringException;
 import com.mongodb.MongoSocketException;
 import com.mongodb.client.MongoClient;
@@ -82,43 +83,64 @@ class StuckRoutersIT {
   @Test
   void writesThatWaitForTheShardListOfAFrozenConfigServerAreRetried() throws IOException {
     String uri = throughTheLastRouter(up());
-    String secondary = CONFIG + (primaryOf(CONFIG).endsWith("-0") ? "-1" : "-0");
+    int secondary = primaryOf(CONFIG).endsWith("-0") ? 1 : 0;
     try (Writer writer = Writer.start(uri, "last");
-        MongoClient root = connectAsTheSidecarsUser()) {
-      assertThat(reloadTheShardList(root)).hasMessageContaining("ShardNotFound");
-      freeze(secondary);
-      // Each reload goes to a random config server, until the router notices that this one is
-      // frozen.
-      Throwable end =
-          await()
-              .pollInterval(Duration.ofMillis(10))
-              .atMost(Duration.ofMinutes(2))
-              .until(
-                  () -> reloadTheShardList(root),
-                  it -> !String.valueOf(it).contains("ShardNotFound"));
-      assertThat(end)
+        MongoClient router = sandbox.connect(throughTheLastRouter(uriOfTheSidecarsUser("shop")))) {
+      assertThat(reloadTheShardList(router, 0)).hasMessageContaining("ShardNotFound");
+      // Each reload goes to a random config server. One that is frozen first may never get any.
+      holdReadsOfTheShardList(secondary);
+      await()
+          .pollInterval(Duration.ofMillis(10))
+          .atMost(Duration.ofMinutes(2))
+          .until(
+              () -> reloadTheShardList(router, 2000),
+              MongoExecutionTimeoutException.class::isInstance);
+      freeze(CONFIG + "-" + secondary);
+
+      assertThat(reloadTheShardList(router, 0))
           .as("the error of a restart")
           .isInstanceOfAny(MongoNodeIsRecoveringException.class, MongoSocketException.class);
       assertResumes("a frozen config server", writer);
     }
   }
 
-  private MongoClient connectAsTheSidecarsUser() {
-    Cli asRoot =
-        setkeeper.with(
-            Map.of(
-                "MONGODB_USERNAME", sandbox.secret("shop-auth", "username"),
-                "MONGODB_PASSWORD", sandbox.secret("shop-auth", "password")));
-    return sandbox.connect(
-        throughTheLastRouter(asRoot.ok("uri", "--login").lines().toList().getLast()));
+  private void holdReadsOfTheShardList(int configServer) {
+    String[] parts = uriOfTheSidecarsUser(CONFIG).split("[@/,]", -1);
+    String uri = "mongodb://%s@%s/?directConnection=true";
+    try (MongoClient member = sandbox.connect(uri.formatted(parts[2], parts[3 + configServer]))) {
+      member
+          .getDatabase("admin")
+          .runCommand(
+              Document.parse(
+                  """
+                  {configureFailPoint: "failCommand", mode: "alwaysOn",
+                   data: {failCommands: ["find"], namespace: "config.shards",
+                          failInternalCommands: true, blockConnection: true, blockTimeMS: 600000}}
+                  """));
+    }
   }
 
-  /** A router reloads the list when a command names an unknown shard, and then refuses it. */
-  private static Throwable reloadTheShardList(MongoClient router) {
-    return catchThrowable(() ->
-        router
-            .getDatabase("admin")
-            .runCommand(new Document("killOp", 1).append("op", "unknown:1")));
+  private String uriOfTheSidecarsUser(String target) {
+    return setkeeper
+        .with(
+            Map.of(
+                "MONGODB_USERNAME", sandbox.secret("shop-auth", "username"),
+                "MONGODB_PASSWORD", sandbox.secret("shop-auth", "password")))
+        .ok("uri", "--login", target)
+        .lines()
+        .toList()
+        .getLast();
+  }
+
+  /**
+   * A router reloads the list when a command names an unknown shard, and then refuses it.
+   *
+   * @param limitMillis 0 for no limit
+   */
+  private static Throwable reloadTheShardList(MongoClient router, int limitMillis) {
+    Document command =
+        new Document("killOp", 1).append("op", "unknown:1").append("maxTimeMS", limitMillis);
+    return catchThrowable(() -> router.getDatabase("admin").runCommand(command));
   }
 
   @Test
@@ -154,7 +176,8 @@ class StuckRoutersIT {
           Files.readString(file)
               .replaceFirst(
                   "(?m)^ *sandbox.setkeeper.io/backups:",
-                  "    setkeeper.io/election-timeout: 4s\n$0"));
+                  "    setkeeper.io/election-timeout: 4s\n$0")
+              .replaceFirst("( +- )\"--configsvr\"", "$0\n$1--setParameter=enableTestCommands=1"));
     }
     setkeeper.up("-f", manifests.toString());
     return setkeeper.ok("uri", "--login").lines().toList().getLast();
