@@ -50,8 +50,9 @@ class LostUserIT {
 
       pause();
       run(member, "shop", "{dropUser: 'shop-app'}");
-      eventually().until(() -> set.clusterCli().run("status").exitCode() == 1);
-      shell().follow(unhealthy("was dropped or replaced, so applications"), "kubectl annotate");
+      String lost = "was dropped or replaced, so applications";
+      eventually().until(() -> set.clusterCli().run("status").out(), it -> it.contains(lost));
+      shell().follow(unhealthy(lost), "kubectl annotate");
       awaitRepair();
 
       run(member, "admin", DROP);
