@@ -51,7 +51,8 @@ class ShardedRehearsalIT {
         "-f",
         files.toString(),
         "--backup",
-        set.backups().repository().toString());
+        set.backups().repository().toString(),
+        "--backup-pause-writes");
     setkeeper.ok("status", "--wait", "--timeout=2m");
     try (MongoClient client = administrator("default")) {
       shardByMail(client);

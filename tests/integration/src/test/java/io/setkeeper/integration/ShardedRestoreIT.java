@@ -106,7 +106,14 @@ class ShardedRestoreIT {
               .replaceFirst(
                   "( +- )\"--shardsvr\"", "$0\n$1--setParameter=orphanCleanupDelaySecs=0"));
     }
-    setkeeper.up("-f", secrets.toString(), "-f", files.toString(), "--backup", repository);
+    setkeeper.up(
+        "-f",
+        secrets.toString(),
+        "-f",
+        files.toString(),
+        "--backup",
+        repository,
+        "--backup-pause-writes");
     setkeeper.ok("status", "--wait", "--timeout=2m");
   }
 
