@@ -87,7 +87,7 @@ class StuckRoutersIT {
     try (Writer writer = Writer.start(uri, "last");
         MongoClient router = sandbox.connect(throughTheLastRouter(uriOfTheSidecarsUser("shop")))) {
       assertThat(reloadTheShardList(router, 0)).hasMessageContaining("ShardNotFound");
-      // Each reload goes to a random config server. One that is frozen first may never get any.
+      // Hold a reload first, because the router may never choose a server that is already frozen.
       holdReadsOfTheShardList(secondary);
       await()
           .pollInterval(Duration.ofMillis(10))

@@ -103,7 +103,11 @@ public final class SettingFaults {
 
   /** An older version accepts a removed value, and its data may depend on that. */
   private void checkValue(Setting setting) {
-    if ((hasMoreOptions && setting.name().equals("storageEngine"))
+    boolean omitsValue =
+        setting.value().equals("true")
+            && kind(setting.name()).equals(Optional.of(ValueKind.OPTIONAL));
+    if (omitsValue
+        || (hasMoreOptions && setting.name().equals("storageEngine"))
         || RemovedOptions.of("--" + setting.name(), setting.value())
             .filter(it -> it.isValue() || tested.isEmpty())
             .isPresent()) {

@@ -123,6 +123,7 @@ class OptionsTest {
         "-v, -v, -vvv, --verbose, vv",
         "--setParameter=notablescan=1, --setParameter, syncdelay=0.5",
         "'--verbose=$(LEVEL)'",
+        "--shardsvr, --routerPort",
         "--maxConns=-1, --wiredTigerCacheSizeGB, $(GB)",
         "--tlsMode=requireTLS, --tlsCertificateKeyFile, $(PEM), --sslCAFile=/ca",
         "--clusterIpSourceAllowlist=a, --clusterIpSourceAllowlist=b",

@@ -160,6 +160,9 @@ record OptionCase(List<String> words, String file) {
             "setParameter:\n  authenticationMechanisms: [SCRAM-SHA-1]",
             "quiet = false",
             "quiet = maybe",
+            "noauth = true\nauth = false",
+            "noobjcheck = false\nobjcheck = true",
+            "shardsvr = false\nconfigsvr = false",
             "quiet = true\nquiet = true",
             "quiet = true\nnet:\n  ipv6: false",
             "slowms = 200 # a comment");
