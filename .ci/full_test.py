@@ -148,7 +148,8 @@ class ContinuationTest(Repository):
         self.write(RULE, 'repaired')
         self.commit()
         self.assertEqual(self.classes(), (0, ['RestoreIT']))
-        self.assertRegex((self.root / RECORD).read_text(), rf'integration-other\t{first}\t\S+\t20\d\n')
+        # The two other classes took 100 seconds each, at the same time.
+        self.assertRegex((self.root / RECORD).read_text(), rf'integration-other\t{first}\t\S+\t1[01]\d\n')
         self.assertEqual(self.classes(), (0, ALL))
         self.assertEqual(len((self.root / CLASSES).read_text().splitlines()), len(ALL))
 
