@@ -60,6 +60,7 @@ class CollectionCopierIT {
   @BeforeAll
   void start(@TempDir Path files) throws Exception {
     mongod = new BackedUpMongod(files);
+    run("admin", "{createUser: 'sidecar', pwd: 'secret', roles: ['root']}");
   }
 
   @AfterAll
@@ -424,6 +425,8 @@ class CollectionCopierIT {
     CollectionName orders = new CollectionName(live, name);
     Map<String, String> variables =
         new HashMap<>(mongod.settings(directory.resolve("volume")).environment());
+    variables.put("MONGODB_USERNAME", "sidecar");
+    variables.put("MONGODB_PASSWORD", "secret");
     variables.put(RestoreProtocol.ID, "test");
     variables.put(BackupSettings.RESTORE_TO, Long.toString(to.seconds()));
     variables.put(
