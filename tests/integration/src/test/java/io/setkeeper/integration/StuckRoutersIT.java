@@ -106,8 +106,9 @@ class StuckRoutersIT {
 
   private void holdReadsOfTheShardList(int configServer) {
     String[] parts = uriOfTheSidecarsUser(CONFIG).split("[@/,]", -1);
-    String uri = "mongodb://%s@%s/?directConnection=true";
-    try (MongoClient member = sandbox.connect(uri.formatted(parts[2], parts[3 + configServer]))) {
+    String uri =
+        "mongodb://%s@%s/?directConnection=true".formatted(parts[2], parts[3 + configServer]);
+    try (MongoClient member = sandbox.connect(uri)) {
       member
           .getDatabase("admin")
           .runCommand(
